@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
-use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::postgres::{PgBouncer, Postgres};
 use counterpart_test_support::spicedb;
 use counterpart_test_support::wait::PATIENCE;
 use tempfile::TempDir;
@@ -114,6 +114,21 @@ impl World {
         let postgres = self.postgres();
         postgres.query(&postgres.url(), &format!("CREATE DATABASE {name} OWNER bundles")).expect("a database");
         postgres.tls_url_for("bundles", PASSWORD, name)
+    }
+    /// Starts a synchronous standby. Programs then get a URL with both hosts, the standby first.
+    #[must_use]
+    pub fn add_standby(&mut self) -> Postgres {
+        let standby = self.postgres().start_standby();
+        let hosts = self.database_url.replacen('@', &format!("@{},", standby.address()), 1);
+        self.database_url = format!("{hosts}&target_session_attrs=read-write");
+        standby
+    }
+    /// Starts a PgBouncer, through which programs then reach PostgreSQL. `None` if it is not installed.
+    #[must_use]
+    pub fn add_pooler(&mut self) -> Option<PgBouncer> {
+        let pooler = PgBouncer::start(&self.postgres(), "bundles", PASSWORD)?;
+        self.database_url = format!("postgres://bundles@{}/bundles", pooler.address());
+        Some(pooler)
     }
     #[must_use]
     pub fn database_url(&self) -> &str {

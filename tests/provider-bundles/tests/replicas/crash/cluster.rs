@@ -1,6 +1,7 @@
 //! The replicas as their clients see them. Every request is recorded.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
@@ -10,34 +11,64 @@ use counterpart_test_support::ports::reserve_address;
 
 use super::exchange::{Exchange, Outcome, Request};
 
-pub(super) const REPLICAS: usize = 3;
+/// The limit of each replica. It is small, so that a few clients use it up.
+pub(super) const CONNECTIONS: usize = 6;
 const SUBJECTS: [&str; 5] = ["ada", "zoe", "oscar", "ida", "eve"];
 
 pub(super) struct Cluster {
     pub(super) world: World,
     /// A replica keeps its address when it is started again.
-    addresses: [String; REPLICAS],
-    callers: [BTreeMap<&'static str, Caller>; REPLICAS],
+    addresses: Vec<String>,
+    callers: Vec<BTreeMap<&'static str, Caller>>,
     requests: AtomicUsize,
     /// In the order of their ends.
     exchanges: Mutex<Vec<Exchange>>,
 }
 
 impl Cluster {
-    pub(super) fn new(world: World) -> Self {
-        let addresses = std::array::from_fn(|_| reserve_address().to_string());
-        let callers = addresses.each_ref().map(|address: &String| {
+    pub(super) fn new(world: World, replicas: usize) -> Self {
+        let addresses: Vec<_> = (0..replicas).map(|_| reserve_address().to_string()).collect();
+        let callers = addresses.iter().map(|address| {
             // With the values of the world, each log would be searched for thousands of cursors.
             let caller = Caller::new(address, Known::default());
             SUBJECTS.map(|subject| (subject, caller.with_token(&world.token(subject)))).into()
         });
+        let callers = callers.collect();
         SUBJECTS.iter().for_each(|subject| world.known().token(&world.token(subject)));
         Self { world, addresses, callers, requests: AtomicUsize::new(0), exchanges: Mutex::default() }
     }
 
+    pub(super) fn replicas(&self) -> Range<usize> {
+        0..self.addresses.len()
+    }
+
     pub(super) fn start(&self, replica: usize) -> Server {
-        // A pause of SpiceDB lasts until checks have timed out.
-        self.world.serve_with(&[("LISTEN", &self.addresses[replica]), ("SPICEDB_TIMEOUT", "4s")])
+        let mut command = self.world.serving();
+        command.env("COUNTERPART_LISTEN", &self.addresses[replica]).env("PGAPPNAME", format!("replica-{replica}"));
+        command.env("COUNTERPART_DATABASE_CONNECTIONS", CONNECTIONS.to_string());
+        if command.get_envs().any(|(name, _)| name == "COUNTERPART_SPICEDB_URL") {
+            // A pause of SpiceDB lasts until checks have timed out.
+            command.env("COUNTERPART_SPICEDB_TIMEOUT", "4s");
+        }
+        self.world.start(command)
+    }
+
+    /// The sessions that PostgreSQL has for a replica, including those that the replica has abandoned.
+    pub(super) fn sessions(&self, replica: usize) -> usize {
+        let sql = format!("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'replica-{replica}'");
+        let postgres = self.world.postgres();
+        postgres.query(&postgres.url(), &sql).unwrap().parse().unwrap()
+    }
+
+    /// Waits until `/readyz` of each replica has this status, and contains this text.
+    pub(super) async fn await_readiness(&self, status: u16, text: &str) {
+        for callers in &self.callers {
+            let has_state = async || {
+                let answer = callers["ada"].get("/readyz").await;
+                answer.status == status && answer.text.contains(text)
+            };
+            eventually(&format!("`/readyz` responds with {status} and `{text}`"), has_state).await;
+        }
     }
 
     /// Runs SQL on the tables of the service.
@@ -66,6 +97,12 @@ impl Cluster {
     pub(super) fn count_since(&self, moment: Instant, counts: impl Fn(&Exchange) -> bool) -> usize {
         let exchanges = self.exchanges.lock().unwrap();
         exchanges.iter().rev().take_while(|exchange| exchange.end > moment).filter(|exchange| counts(exchange)).count()
+    }
+
+    /// Treats the requests that have ended after a moment as unanswered, so that only the audit log tells their effect.
+    pub(super) fn forget_responses_since(&self, moment: Instant) {
+        let mut exchanges = self.exchanges.lock().unwrap();
+        exchanges.iter_mut().filter(|exchange| exchange.end > moment).for_each(|exchange| exchange.response = None);
     }
 
     pub(super) fn exchanges(&self) -> Vec<Exchange> {

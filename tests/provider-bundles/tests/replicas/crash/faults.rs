@@ -7,7 +7,8 @@ use counterpart_test_support::random::{Random, sample_or_all};
 use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
 
-use super::cluster::{Cluster, REPLICAS};
+use super::REPLICAS;
+use super::cluster::Cluster;
 use super::exchange::{Exchange, Outcome};
 
 /// The changes that each replica has to acknowledge after a fault, and the others during the fault of one.
@@ -92,7 +93,7 @@ impl Outage {
 
 pub(super) struct Injector<'a> {
     cluster: &'a Cluster,
-    servers: [Option<Server>; REPLICAS],
+    servers: Vec<Option<Server>>,
     pub(super) outages: Vec<Outage>,
 }
 
@@ -100,8 +101,9 @@ impl<'a> Injector<'a> {
     /// Starts all replicas at once.
     pub(super) fn start(cluster: &'a Cluster) -> Self {
         let servers = std::thread::scope(|scope| {
-            let starting = std::array::from_fn(|replica| scope.spawn(move || cluster.start(replica)));
-            starting.map(|thread| Some(thread.join().unwrap()))
+            let starting: Vec<_> =
+                cluster.replicas().map(|replica| scope.spawn(move || cluster.start(replica))).collect();
+            starting.into_iter().map(|thread| Some(thread.join().unwrap())).collect()
         });
         Self { cluster, servers, outages: Vec::new() }
     }
@@ -123,13 +125,19 @@ impl<'a> Injector<'a> {
     /// Waits until each replica acknowledges new changes.
     pub(super) fn await_changes(&self, except: Option<usize>) {
         let since = Instant::now();
-        for replica in (0..REPLICAS).filter(|replica| Some(*replica) != except) {
+        for replica in self.cluster.replicas().filter(|replica| Some(*replica) != except) {
             let is_change = |sent: &Exchange| {
                 sent.replica == replica && sent.start > since && sent.request.action.is_change() && sent.succeeded()
             };
             let claim = format!("replica {replica} acknowledges changes");
             eventually_blocking(&claim, || self.cluster.count_since(since, is_change) >= CHANGES);
         }
+    }
+
+    pub(super) fn await_failures(&self, since: Instant) {
+        let has_failed = |sent: &Exchange| sent.outcome() == Outcome::Failed;
+        let enough = self.cluster.replicas().len();
+        eventually_blocking("requests fail", || self.cluster.count_since(since, has_failed) >= enough);
     }
 
     pub(super) async fn stop(self) {
@@ -145,8 +153,7 @@ impl<'a> Injector<'a> {
         if fault.replica().is_some() {
             self.await_changes(fault.replica());
         } else {
-            let has_failed = |sent: &Exchange| sent.outcome() == Outcome::Failed;
-            eventually_blocking("requests fail", || self.cluster.count_since(start, has_failed) >= REPLICAS);
+            self.await_failures(start);
         }
         if matches!(fault, Fault::LongPause(_)) {
             std::thread::sleep(LONG_PAUSE.saturating_sub(start.elapsed()));

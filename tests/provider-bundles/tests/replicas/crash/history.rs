@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Once;
 use std::time::Instant;
 
 use counterpart_provider_bundles_tests::process::{World, run};
@@ -65,10 +66,13 @@ pub(super) struct Porcupine(PathBuf);
 impl Porcupine {
     /// `None` if Go is not installed.
     pub(super) fn build() -> Option<Self> {
+        static BUILD: Once = Once::new();
         let mut build = Command::new(component("COUNTERPART_GO")?);
         let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join("porcupine");
         build.current_dir(counterpart_test_support::root().join("tests/provider-bundles/porcupine"));
-        assert!(build.args(["build", "-buildvcs=false", "-o"]).arg(&program).status().unwrap().success());
+        build.args(["build", "-buildvcs=false", "-o"]).arg(&program);
+        // Another test may be running the program.
+        BUILD.call_once(|| assert!(build.status().unwrap().success()));
         Some(Self(program))
     }
 

@@ -5,8 +5,10 @@
 
 mod access;
 mod audit;
+mod campaign;
 mod cluster;
 mod coverage;
+mod database;
 mod exchange;
 mod faults;
 mod history;
@@ -14,26 +16,21 @@ mod load;
 mod operator;
 mod survivors;
 
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Instant;
 
-use counterpart_provider_bundles_tests::process::{Engines, World, bundle, content, eventually};
+use counterpart_provider_bundles_tests::process::{Engines, World, bundle, content};
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::random::{Random, seed};
-use provider_bundles::TAXONOMY;
-use tokio::task::JoinSet;
 
-use self::access::Rules;
 use self::audit::AuditLog;
-use self::cluster::{Cluster, REPLICAS};
+use self::campaign::Campaign;
+use self::cluster::Cluster;
 use self::exchange::{Action, Exchange, Kind, Outcome, Request};
-use self::faults::{Injector, Outage};
+use self::faults::Injector;
 use self::history::{Histories, Porcupine};
-use self::load::Load;
-use self::operator::Period;
-use self::survivors::Survivors;
 
-const CLIENTS: usize = 3 * REPLICAS;
+const REPLICAS: usize = 3;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn faults_lose_nothing_and_grant_nothing() {
@@ -42,36 +39,23 @@ async fn faults_lose_nothing_and_grant_nothing() {
     }
     let Some(porcupine) = Porcupine::build() else { return };
     let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
-    let cluster = Arc::new(Cluster::new(world));
+    let cluster = Arc::new(Cluster::new(world, REPLICAS));
     let world = &cluster.world;
-    let mut injector = Injector::start(&cluster);
-    operator::create_group(world);
-    let first_bundle = create_bundle(&cluster, "first").await;
-
-    let periods = run_campaign(&cluster, &mut injector).await;
-
-    eventually("the outbox drains", async || world.done(&["outbox", "list"]).is_empty()).await;
-    let audit = AuditLog::read(world);
-    audit.assert_complete(&cluster.exchanges());
-    let survivors = Survivors::new(&cluster, &audit);
-    survivors.assert_stored(&cluster).await;
-    survivors.read_all(&cluster).await;
-
-    let exchanges = cluster.exchanges();
-    coverage::print_counts(&exchanges, &audit, &periods);
-    let rules = Rules::new(&exchanges, &audit, &periods, &first_bundle);
-    for exchange in &exchanges {
-        assert_declared(exchange, &injector.outages);
-        rules.assert_kept(exchange);
+    let (mut injector, mut random) = (Injector::start(&cluster), Random::new(seed()));
+    let mut campaign = Campaign::start(&cluster, &mut random).await;
+    injector.await_changes(None);
+    for faults in faults::plan(&mut random) {
+        let start = Instant::now();
+        injector.inject(&faults);
+        println!("recovered from {faults:?} after {:.1?}", start.elapsed());
     }
-    let histories = Histories::new(&exchanges, &audit);
-    if let Some(id) = porcupine.violations(world, &histories).first() {
-        let history: Vec<_> = histories.0[id].iter().map(ToString::to_string).collect();
-        panic!("the history of {id} is not linearizable:\n{}", history.join("\n"));
-    }
-    println!("{} faults, {} linearizable histories", injector.outages.len(), histories.0.len());
+    println!("{} faults", injector.outages.len());
+    campaign.await_coverage().await;
+    campaign.end().await;
+    let may_be_lost = |exchange: &Exchange| injector.outages.iter().any(|outage| outage.explains_loss(exchange));
+    let audit = campaign.verify(&porcupine, may_be_lost).await;
 
-    let uncertain = Histories::new(&without_some_acknowledgements(exchanges), &audit);
+    let uncertain = Histories::new(&without_some_acknowledgements(cluster.exchanges()), &audit);
     assert_eq!(porcupine.violations(world, &uncertain), Vec::<String>::new());
 
     let damaged = lose_an_update(&cluster).await;
@@ -80,55 +64,6 @@ async fn faults_lose_nothing_and_grant_nothing() {
 
     injector.stop().await;
     assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
-}
-
-/// Ends the load also if the test fails: a runtime waits for its blocking tasks.
-struct RunningLoad(Arc<Load>);
-
-impl Drop for RunningLoad {
-    fn drop(&mut self) {
-        self.0.end();
-    }
-}
-
-async fn run_campaign(cluster: &Arc<Cluster>, injector: &mut Injector<'_>) -> Vec<Period> {
-    let (mut random, load) = (Random::new(seed()), RunningLoad(Arc::default()));
-    let (mut clients, mut operators) = (JoinSet::new(), JoinSet::new());
-    for replica in (0..REPLICAS).cycle().take(CLIENTS) {
-        clients.spawn(load.0.clone().run_client(cluster.clone(), replica, Random::new(random.number())));
-    }
-    let periods = Arc::new(Mutex::default());
-    for grant in operator::GRANTS {
-        let (cluster, load, periods) = (cluster.clone(), load.0.clone(), periods.clone());
-        operators.spawn_blocking(move || operator::alternate(&cluster, &load, grant, &periods));
-    }
-    injector.await_changes(None);
-    for faults in faults::plan(&mut random) {
-        let start = Instant::now();
-        injector.inject(&faults);
-        println!("recovered from {faults:?} after {:.1?}", start.elapsed());
-    }
-    eventually("each operation succeeds", async || coverage::has_enough_successes(&cluster.exchanges())).await;
-    let has_decisions = async || coverage::has_enough_decisions(&cluster.exchanges(), &periods.lock().unwrap());
-    eventually("decisions follow the commands", has_decisions).await;
-    drop(load);
-    clients.join_all().await;
-    operators.join_all().await;
-    periods.lock().unwrap().clone()
-}
-
-fn assert_declared(exchange: &Exchange, outages: &[Outage]) {
-    let problem = |status| {
-        let code = exchange.body()["code"].as_str().unwrap_or_default();
-        TAXONOMY.contains(&(exchange.request.operation().as_str(), status, code))
-    };
-    let is_declared = match exchange.status() {
-        Some(200 | 201 | 204) => true,
-        Some(status @ (403 | 404 | 409 | 500..)) => problem(status),
-        Some(_) => false,
-        None => outages.iter().any(|outage| outage.explains_loss(exchange)),
-    };
-    assert!(is_declared, "unexpected response: {exchange:?}");
 }
 
 /// A fault rarely falls between a commit and its response, so most campaigns would not try the checker on that case.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_provider_bundles_tests::process::eventually;
 
 use super::audit::AuditLog;
-use super::cluster::{Cluster, REPLICAS};
+use super::cluster::Cluster;
 use super::exchange::{Action, Kind, Outcome, Request};
 
 /// Objects by their id.
@@ -48,14 +48,14 @@ impl Survivors {
 
     /// These reads end the histories, so that the last change of an object cannot be lost unnoticed.
     pub(super) async fn read_all(&self, cluster: &Cluster) {
-        for (replica, (id, kind)) in (0..REPLICAS).cycle().zip(&self.live) {
+        for (replica, (id, kind)) in cluster.replicas().cycle().zip(&self.live) {
             cluster.insist(replica, Request::new(Action::Read, *kind, Some(id)), Outcome::Success).await;
             if *kind == Kind::Bundle {
                 cluster.insist(replica, Request::new(Action::Versions, *kind, Some(id)), Outcome::Success).await;
             }
         }
         // If SpiceDB still had a relationship, the response would be 404.
-        for (replica, (id, kind)) in (0..REPLICAS).cycle().zip(&self.deleted) {
+        for (replica, (id, kind)) in cluster.replicas().cycle().zip(&self.deleted) {
             cluster.insist(replica, Request::new(Action::Read, *kind, Some(id)), Outcome::Denied).await;
         }
     }

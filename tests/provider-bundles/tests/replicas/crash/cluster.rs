@@ -31,7 +31,7 @@ impl Cluster {
         let callers = addresses.iter().map(|address| {
             // With the values of the world, each log would be searched for thousands of cursors.
             let caller = Caller::new(address, Known::default());
-            SUBJECTS.map(|subject| (subject, caller.with_token(&world.token(subject)))).into()
+            BTreeMap::from(SUBJECTS.map(|subject| (subject, caller.with_token(&world.token(subject)))))
         });
         let callers = callers.collect();
         SUBJECTS.iter().for_each(|subject| world.known().token(&world.token(subject)));

@@ -16,6 +16,8 @@ kubeconfig:
 
 # The address at which users reach the hub, such as https://hub.example.com. The Ingress needs it.
 publicUrl: ""
+# The beginning of the `type` of problems, such as https://docs.example.org/problems/.
+problemTypeBase: ""
 # PEM of a private authority that verifies it, for `providers.throughHub`: --set-file publicAuthority=ca.pem
 publicAuthority: ""
 
@@ -36,6 +38,9 @@ issuer:
     secretName: ""
     key: client-secret
   scopes: []
+  kubectlClientId: ""
+  usernameClaim: ""
+  usernamePrefix: ""
   groupsClaim: ""
   groupsPrefix: ""
   principalTypeClaim: ""

@@ -51,7 +51,7 @@ async function load(organization) {
 }
 
 function note({ items, complete }, organization) {
-  if (!complete) return `There are too many workspaces to list all of yours. Enter ${organization ? "its name" : "your organization"} below.`;
+  if (!complete) return `There are too many workspaces to list all of yours, or some are unavailable. Enter ${organization ? "its name" : "your organization"} below.`;
   if (items.length) return "Choose where you want to work.";
   return `You have no workspace ${organization ? `in ${organization}` : "yet"}. Ask an administrator for access.`;
 }

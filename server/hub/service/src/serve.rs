@@ -66,7 +66,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let listener =
         listener.map_err(|error| Failure::new(format!("cannot listen on {:?}: {error}", settings.listen)))?;
     let address = listener.local_addr()?;
-    let catalogue = Catalogue::new(settings.provider_hosts.clone());
+    let catalogue = Catalogue::new(settings.provider_hosts.clone(), &options);
     let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
     let service = handlers.into_service(verifier.clone(), &settings, &options);
     let front = Front::new(service, PassThrough::new(plane.clone(), &settings, &options), &settings, &options);
@@ -75,7 +75,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let monitor = Monitor::new(catalogue.clone(), candidate.clone());
     let application = Application {
         service: front,
-        document: ApiDocument::new(DOCUMENT)?,
+        document: ApiDocument::with_problem_type_base(DOCUMENT, options.problem_type_base.clone())?,
         probe: monitor.clone(),
         metrics: monitor.metrics(),
         limits: settings.limits,

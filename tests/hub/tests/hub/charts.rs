@@ -65,11 +65,13 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
     let Some(helm) = Helm::find() else { return };
     let complete = hub(&json!({
         "publicUrl": "https://hub.example.com:8443",
+        "problemTypeBase": "urn:a:",
         "ingress": { "enabled": true, "className": "nginx", "tlsSecretName": "tls" },
         "issuer": {
             "url": "https://id.example", "audience": "a", "authority": "-----BEGIN CERTIFICATE-----\nc", "keys": "{}", "clientId": "1", "scopes": ["d"],
             "clientSecret": { "secretName": "e" }, "groupsClaim": "f", "groupsPrefix": "oidc: ", "principalTypeClaim": "g",
             "aliases": ["id.example"], "tokenType": "at+jwt",
+            "kubectlClientId": "j", "usernameClaim": "email", "usernamePrefix": "-",
         },
         "providers": {
             "cluster": { "secretName": "h" }, "hosts": ["*.i"], "authority": "-----BEGIN CERTIFICATE-----", "serverUrl": "https://k", "requests": 1,

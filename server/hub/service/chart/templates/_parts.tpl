@@ -22,6 +22,7 @@ labels:
 {{- $providers := .Values.providers }}
 COUNTERPART_LISTEN: 0.0.0.0:8080
 COUNTERPART_KUBECONFIG: /var/run/secrets/counterpart/kcp/{{ .Values.kubeconfig.key }}
+COUNTERPART_PROBLEM_TYPE_BASE: {{ .Values.problemTypeBase | quote }}
 COUNTERPART_PUBLIC_URL: {{ .Values.publicUrl | quote }}
 COUNTERPART_REQUEST_TIMEOUT: {{ .Values.requestTimeout | quote }}
 COUNTERPART_TOOL_TIMEOUT: {{ .Values.toolTimeout | quote }}
@@ -33,6 +34,9 @@ COUNTERPART_JWT_ISSUER_ALIASES: {{ join "," $issuer.aliases | quote }}
 COUNTERPART_JWT_TYPE: {{ $issuer.tokenType | quote }}
 COUNTERPART_OIDC_CLIENT_ID: {{ $issuer.clientId | quote }}
 COUNTERPART_OIDC_SCOPES: {{ join "," $issuer.scopes | quote }}
+COUNTERPART_KUBECTL_CLIENT_ID: {{ $issuer.kubectlClientId | quote }}
+COUNTERPART_USERNAME_CLAIM: {{ $issuer.usernameClaim | quote }}
+COUNTERPART_USERNAME_PREFIX: {{ $issuer.usernamePrefix | quote }}
 COUNTERPART_GROUPS_CLAIM: {{ $issuer.groupsClaim | quote }}
 COUNTERPART_GROUPS_PREFIX: {{ $issuer.groupsPrefix | quote }}
 COUNTERPART_PRINCIPAL_TYPE_CLAIM: {{ $issuer.principalTypeClaim | quote }}

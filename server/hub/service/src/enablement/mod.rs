@@ -22,8 +22,10 @@ use std::sync::Arc;
 #[derive(Debug, Clone)]
 pub(crate) struct Enabled {
     pub(crate) provider: String,
-    /// `None` if the provider has been deleted.
+    /// `None` if the provider has been deleted, or is unknown.
     pub(crate) listing: Option<Listing>,
+    /// The entry of the provider may be on a shard that cannot be read.
+    pub(crate) is_unknown: bool,
     pub(crate) binding: Binding,
 }
 
@@ -67,11 +69,14 @@ impl Bindings {
         missing.filter_map(|name| ProviderName::new(name).ok()).collect()
     }
 
-    /// The other providers that have to be disabled before this one.
-    pub(crate) fn dependents(&self, name: &str) -> Vec<ProviderName> {
+    /// The other providers that have to be disabled before this one. Fails if an unknown one may be among them.
+    pub(crate) fn dependents(&self, name: &str) -> Result<Vec<ProviderName>, Loading> {
+        if self.enabled.iter().any(|own| own.is_unknown) {
+            return Err(Loading);
+        }
         let others = self.enabled.iter().filter(|own| own.provider != name && own.is_active());
         let dependents = others.filter(|own| own.listing.iter().flat_map(dependencies).any(|other| other == name));
-        dependents.filter_map(|own| ProviderName::new(own.provider.as_str()).ok()).collect()
+        Ok(dependents.filter_map(|own| ProviderName::new(own.provider.as_str()).ok()).collect())
     }
 }
 
@@ -89,19 +94,22 @@ impl Enabled {
     fn from_binding(binding: Binding, catalogue: &Catalogue) -> Result<Option<Self>, Loading> {
         let export = &binding.spec.reference.export;
         let name = export.path.strip_prefix(PROVIDERS).and_then(|rest| rest.strip_prefix(':'));
-        let listing = match name {
-            Some(name) => catalogue.find(name)?,
+        let provider = match name {
+            Some(name) => Some(name.to_owned()),
             None if export.path.split(':').next() == Some("root") => None,
             // Bindings that were not made by the hub may name the cluster instead of the path.
-            None => catalogue.find_by_cluster(&export.path)?,
+            None => catalogue.name_of_cluster(&export.path)?,
         };
-        let listing = listing.filter(|own| is_export_of(own, export));
-        let provider = name.map(str::to_owned).or_else(|| Some(listing.as_ref()?.name.clone()));
-        Ok(provider.map(|provider| Self { provider, listing, binding }))
+        let Some(provider) = provider else { return Ok(None) };
+        let found = catalogue.find(&provider);
+        let is_unknown = found.is_err();
+        let listing = found.ok().flatten().filter(|own| is_export_of(own, export));
+        let is_of_provider = name.is_some() || listing.is_some() || is_unknown;
+        Ok(is_of_provider.then_some(Self { provider, listing, is_unknown, binding }))
     }
 
     fn is_active(&self) -> bool {
-        self.listing.is_some() && self.binding.is_active()
+        (self.listing.is_some() || self.is_unknown) && self.binding.is_active()
     }
 
     /// The response body; `None` if the name of the provider is not valid in the contract.
@@ -112,6 +120,9 @@ impl Enabled {
     /// Like [`to_response`](Self::to_response), for a caller who has just read the export. Its copy in the binding lags.
     pub(crate) fn to_response_for(&self, exported: Option<&[ExportedClaim]>) -> Option<EnabledProvider> {
         let (state, problem) = match self.binding.state() {
+            (state @ (State::Enabled | State::Enabling), _) if self.is_unknown => {
+                (state, Some("the provider cannot be read from the control plane at present"))
+            }
             (State::Enabled | State::Enabling, _) if self.listing.is_none() => {
                 (State::Broken, Some("the provider has been deleted"))
             }

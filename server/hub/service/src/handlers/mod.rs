@@ -3,6 +3,7 @@
 mod access;
 mod authenticator;
 mod enablement;
+mod portal;
 mod providers;
 mod proxies;
 mod sign_in;
@@ -27,6 +28,12 @@ use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound, Ten
 use hub_v2::server::Router;
 use hub_v2::types::WorkspaceName;
 use kube::api::ListParams;
+
+/// One service for each contract.
+pub(crate) struct Services {
+    pub(crate) hub: Service,
+    pub(crate) portal: Service,
+}
 
 #[derive(Clone)]
 pub(crate) struct Handlers {
@@ -75,12 +82,13 @@ impl Handlers {
         })
     }
 
-    pub(crate) fn into_service(self, verifier: TokenVerifier, settings: &Settings, options: &Options) -> Service {
-        let groups_claim = options.groups_claim.clone();
+    pub(crate) fn into_service(self, verifier: TokenVerifier, settings: &Settings, options: &Options) -> Services {
+        let users = authenticator::UserTokens::new(verifier, settings, options);
+        let portal = self.portal_service(users.clone());
         let mut options = counterpart::server::Options::default();
         options.deadline = Some(settings.limits.request_timeout);
         let router = Router {
-            authenticator: authenticator::HubAuthenticator { verifier, groups_claim, keys: self.keys.clone() },
+            authenticator: authenticator::HubAuthenticator { users, keys: self.keys.clone() },
             sign_in: self.clone(),
             workspaces: self.clone(),
             providers: self.clone(),
@@ -88,7 +96,7 @@ impl Handlers {
             proxies: self.clone(),
             tools: self,
         };
-        router.into_service().with_options(options)
+        Services { hub: router.into_service().with_options(options.clone()), portal: portal.with_options(options) }
     }
 
     /// Returns the workspace in the path, if the headers agree with it and the caller has the right there.

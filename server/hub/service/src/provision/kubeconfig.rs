@@ -1,12 +1,32 @@
 //! The kubeconfig of a provider.
 
+use crate::Options;
+use crate::proxy::read_authorities;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use counterpart_process::Failure;
 use serde_json::{Value, json};
 
-/// Returns the file as JSON, which is valid YAML. It trusts the certificate authority that the hub itself trusts.
+/// The hub as the server in kubeconfigs.
+#[derive(Clone)]
+pub(super) struct HubAddress {
+    pub(super) url: String,
+    /// Certificates in DER. `None` leaves the choice to the system of the provider.
+    pub(super) authority: Option<Vec<Vec<u8>>>,
+}
+
+impl HubAddress {
+    pub(super) fn new(options: &Options) -> Result<Self, Failure> {
+        let url =
+            options.public_url.clone().ok_or_else(|| Failure::new("`kubeconfigs_through_hub` needs `public_url`"))?;
+        let certificates = options.public_ca_file.as_deref().map(read_authorities).transpose()?;
+        Ok(Self { url, authority: certificates.map(|all| all.iter().map(|one| one.as_ref().to_vec()).collect()) })
+    }
+}
+
+/// Returns the file as JSON, which is valid YAML.
 pub(super) fn text(server: &str, certificate_authority: Option<&[Vec<u8>]>, token: &str) -> String {
-    // `kubectl` only sends the token over TLS. The embedded control plane has none, and accepts it in the address too.
+    // `kubectl` only sends the token over TLS. The hub and the embedded control plane accept it in the address too.
     let server = match server.strip_prefix("http://") {
         Some(address) => format!("http://provider:{token}@{address}"),
         None => server.to_owned(),

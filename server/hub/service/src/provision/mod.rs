@@ -16,6 +16,7 @@ pub(crate) use self::account::TOKEN_SECRET;
 
 use self::account::Account;
 use self::controller::WatchedTokens;
+use self::kubeconfig::HubAddress;
 use self::secret::Namespace;
 use self::status::{Obstacle, Provisioned};
 use crate::Options;
@@ -61,6 +62,8 @@ pub struct Provisioner {
     plane: ControlPlane,
     /// The URL of the control plane in kubeconfigs, unless an object has its own.
     server_url: String,
+    /// Takes the place of `server_url`.
+    hub: Option<HubAddress>,
     /// Has the Secrets that the status of a Provider refers to.
     originals: Namespace,
     /// Has copies of them for the pods of providers.
@@ -77,6 +80,7 @@ impl Provisioner {
         Self {
             plane,
             server_url,
+            hub: None,
             originals,
             pods: None,
             watched_tokens: WatchedTokens::default(),
@@ -89,8 +93,9 @@ impl Provisioner {
         Self { watches, ..self }
     }
 
-    /// Also keeps each kubeconfig in [`Options::pod_namespace`], if that is set. This makes no request.
-    pub async fn with_options(self, options: &Options) -> Result<Self, Failure> {
+    /// Applies [`Options::kubeconfigs_through_hub`] and [`Options::pod_namespace`]. This makes no request.
+    pub async fn with_options(mut self, options: &Options) -> Result<Self, Failure> {
+        self.hub = options.kubeconfigs_through_hub.then(|| HubAddress::new(options)).transpose()?;
         let Some(namespace) = &options.pod_namespace else { return Ok(self) };
         let cluster = match &options.pod_kubeconfig {
             Some(file) => connect(file).await?,
@@ -139,9 +144,12 @@ impl Provisioner {
         token_export::bind(&self.plane, &cluster).await.map_err(Obstacle::at(Reason::WorkspaceError))?;
         let account = Account { plane: &self.plane, cluster: &cluster };
         let token = account.provide_token().await?;
-        let server = provider.spec.server_url_override.clone().unwrap_or_else(|| self.server_url.clone());
+        let (server, authority) = match (&provider.spec.server_url_override, &self.hub) {
+            (None, Some(hub)) => (&hub.url, hub.authority.clone()),
+            (own, _) => (own.as_ref().unwrap_or(&self.server_url), self.plane.present_certificate_authority()),
+        };
         let server = format!("{}/clusters/{cluster}", server.trim_end_matches('/'));
-        let kubeconfig = kubeconfig::text(&server, self.plane.present_certificate_authority().as_deref(), &token.text);
+        let kubeconfig = kubeconfig::text(&server, authority.as_deref(), &token.text);
 
         let originals = self.originals.secrets_of(provider).await?;
         if originals.kubeconfig().is_some_and(|former| !kubeconfig::has_token(former, &token.text)) {

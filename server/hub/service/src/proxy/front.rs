@@ -1,6 +1,7 @@
 //! Serves the portal and the control plane next to the operations, and adds the header fields that browsers and MCP clients need.
 
 use super::clusters::{PassThrough, is_for_control_plane};
+use crate::handlers::Services;
 use crate::mcp::ProtectedResource;
 use crate::portal;
 use crate::settings::{Options, Settings};
@@ -16,6 +17,7 @@ use http::{HeaderValue, Method, Request, Response, StatusCode};
 
 const ANY: HeaderValue = HeaderValue::from_static("*");
 const MCP_SERVERS: &str = "/services/mcpserver/";
+const PORTAL_API: &str = "/api/portal/";
 
 /// A part of providers that the hub serves below its own address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,6 +48,7 @@ impl Mount {
 #[derive(Debug)]
 pub(crate) struct Front {
     service: Service,
+    portal: Service,
     pass_through: PassThrough,
     resource: ProtectedResource,
 }
@@ -63,6 +66,7 @@ impl Operations for Front {
             path if is_for_control_plane(path) => self.pass_through.handle(request).await,
             path if Mount::containing(path).is_some() => self.for_any_origin(request).await,
             path if path.starts_with(MCP_SERVERS) => self.with_challenge(request).await,
+            path if path.starts_with(PORTAL_API) => Operations::handle(&self.portal, request).await,
             _ => self.operation(request).await,
         }
     }
@@ -81,8 +85,9 @@ impl Operations for Front {
 }
 
 impl Front {
-    pub(crate) fn new(service: Service, pass_through: PassThrough, settings: &Settings, options: &Options) -> Self {
-        Self { service, pass_through, resource: ProtectedResource::new(settings, options) }
+    pub(crate) fn new(services: Services, pass_through: PassThrough, settings: &Settings, options: &Options) -> Self {
+        let Services { hub: service, portal } = services;
+        Self { service, portal, pass_through, resource: ProtectedResource::new(settings, options) }
     }
 
     /// A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no cookies.

@@ -58,6 +58,10 @@ pub(crate) struct OptionFlags {
     /// Address at which users reach the hub, such as `https://hub.example.com` [default: that of each request]
     #[arg(long, env = "COUNTERPART_PUBLIC_URL", value_name = "URL")]
     pub(super) public_url: Option<String>,
+    /// Beginning of the `type` of each problem, to which its code is appended, such as the address of your documentation
+    /// [default: `https://errors.example.com/`]
+    #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
+    pub(super) problem_type_base: Option<String>,
     /// Refuse all requests without a token to a backend whose catalogue entry lists no public paths. Recommended; without
     /// it, anyone can call such a backend
     #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS")]
@@ -78,6 +82,17 @@ pub(crate) struct OptionFlags {
     /// Scopes that the portal and MCP clients ask for, separated by commas [default: openid,profile,email,offline_access]
     #[arg(long, env = "COUNTERPART_OIDC_SCOPES", value_name = "SCOPES")]
     pub(super) oidc_scopes: Option<String>,
+    /// Public client with which kubelogin signs users of `kubectl` in [default: that of the portal, if it has no secret
+    /// and is named like the audience]
+    #[arg(long, env = "COUNTERPART_KUBECTL_CLIENT_ID", value_name = "ID")]
+    pub(super) kubectl_client_id: Option<String>,
+    /// Claim with the name of a user, like kcp's `--oidc-username-claim` [default: sub]
+    #[arg(long, env = "COUNTERPART_USERNAME_CLAIM", value_name = "NAME")]
+    pub(super) username_claim: Option<String>,
+    /// Text in front of this name, or `-` for none, like kcp's `--oidc-username-prefix` [default: the issuer and `#`;
+    /// none for `email`, and without --username-claim]
+    #[arg(long, env = "COUNTERPART_USERNAME_PREFIX", value_name = "TEXT")]
+    pub(super) username_prefix: Option<String>,
     /// Claim that lists the groups of a user, like kcp's `--oidc-groups-claim` [default: groups]
     #[arg(long, env = "COUNTERPART_GROUPS_CLAIM", value_name = "NAME")]
     pub(super) groups_claim: Option<String>,

@@ -1,6 +1,7 @@
 //! Settings that most hubs leave at their defaults.
 
 use counterpart_identity::TokenRules;
+use counterpart_process::ProblemTypeBase;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -11,6 +12,8 @@ pub struct Options {
     /// The address at which users reach the hub, without a path and without a final slash. `None` takes it from the
     /// header fields of each request.
     pub public_url: Option<String>,
+    /// The beginning of the `type` of problems. `None` keeps that of the contract.
+    pub problem_type_base: Option<ProblemTypeBase>,
     /// The client at the OpenID Connect issuer with which the portal signs users in. `None` selects the audience.
     pub oidc_client_id: Option<String>,
     /// A file with the secret of this client. A public client has none.
@@ -18,6 +21,12 @@ pub struct Options {
     pub oidc_scopes: Vec<String>,
     /// What tokens must be like. The claim for their principal type is that of the [`Settings`](super::Settings).
     pub token_rules: TokenRules,
+    /// The public client in kubeconfigs for kubelogin. `None` selects that of the portal, if it is suitable.
+    pub kubectl_client_id: Option<String>,
+    /// The claim with the name of a user. `None` selects `sub`.
+    pub username_claim: Option<String>,
+    /// The text in front of this name; `-` is none. `None` selects the default of Kubernetes if a claim is set.
+    pub username_prefix: Option<String>,
     /// The claim that lists the groups of a user.
     pub groups_claim: String,
     /// The text that kcp puts in front of each group.
@@ -50,10 +59,14 @@ impl Default for Options {
     fn default() -> Self {
         Self {
             public_url: None,
+            problem_type_base: None,
             oidc_client_id: None,
             oidc_client_secret_file: None,
             oidc_scopes: ["openid", "profile", "email", "offline_access"].map(str::to_owned).into(),
             token_rules: TokenRules::default(),
+            kubectl_client_id: None,
+            username_claim: None,
+            username_prefix: None,
             groups_claim: "groups".to_owned(),
             groups_prefix: String::new(),
             provider_ca_file: None,

@@ -5,7 +5,7 @@ use super::{ControlPlaneFlag, Options, ServeFlags, Settings};
 use crate::catalogue::AddressPolicy;
 use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
-use counterpart_process::{Limits, LogFormat};
+use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -63,6 +63,7 @@ impl OptionFlags {
     fn into_options(self, check: &mut SettingsCheck, token_rules: TokenRules) -> Option<Options> {
         let default = Options::default();
         let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
+        let problem_type_base = check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
         let secret_file = check.take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
         let provider_ca_file = check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
         let public_ca_file = check.take(parse_path("COUNTERPART_PUBLIC_CA_FILE", self.public_ca_file));
@@ -79,10 +80,14 @@ impl OptionFlags {
         }));
         Some(Options {
             public_url: public_url?,
+            problem_type_base: problem_type_base?,
             oidc_client_id: self.oidc_client_id.filter(|id| !id.is_empty()),
             oidc_client_secret_file: secret_file?,
             oidc_scopes: self.oidc_scopes.as_deref().map_or(default.oidc_scopes, split_list),
             token_rules,
+            kubectl_client_id: self.kubectl_client_id.filter(|id| !id.is_empty()),
+            username_claim: self.username_claim.filter(|claim| !claim.is_empty()),
+            username_prefix: self.username_prefix.filter(|prefix| !prefix.is_empty()),
             groups_claim: self.groups_claim.unwrap_or(default.groups_claim),
             groups_prefix: self.groups_prefix.unwrap_or(default.groups_prefix),
             provider_ca_file: provider_ca_file?,
@@ -184,6 +189,7 @@ mod tests {
         for (line, name) in [
             ("public_url = 'https://example.com/hub'", "PUBLIC_URL"),
             ("public_url = 'hub.example.com'", "PUBLIC_URL"),
+            ("problem_type_base = 'docs'", "PROBLEM_TYPE_BASE"),
             ("provider_requests = '0'", "PROVIDER_REQUESTS"),
             ("tool_timeout = '10'", "TOOL_TIMEOUT"),
             ("pod_kubeconfig = 'cluster'", "POD_NAMESPACE"),

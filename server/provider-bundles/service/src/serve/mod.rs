@@ -81,7 +81,7 @@ async fn start_on(
     };
     let application = Application {
         service: with_switch(service.into_service(), settings.api),
-        document: ApiDocument::new(DOCUMENT)?,
+        document: ApiDocument::with_problem_type_base(DOCUMENT, options.problem_type_base.clone())?,
         metrics: Metrics::new(|registry| {
             own.register(registry);
             checker.register_metrics(registry);

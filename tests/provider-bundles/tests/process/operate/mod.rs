@@ -8,5 +8,6 @@ mod issuer;
 mod keys;
 mod outbox;
 mod pages;
+mod problem_types;
 mod signals;
 mod traces;

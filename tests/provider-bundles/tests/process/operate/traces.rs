@@ -51,6 +51,8 @@ async fn one_trace_shows_request_gate_database_and_spicedb() {
     for expected in [format!("{root} > gate > spicedb > {check} > [spicedb]"), format!("{root} > database")] {
         assert!(paths.contains(&expected), "{expected}: {paths:#?}");
     }
+    let request = collector.spans().into_iter().find(|span| span.parent == CALLER).unwrap();
+    assert_eq!(request.attributes["http.response.status_code"], "200");
     let own = collector.spans().into_iter().filter(|span| span.service == "counterpart-server");
     own.for_each(|span| assert!(!span.details.contains(MARK), "{span:?}"));
 }

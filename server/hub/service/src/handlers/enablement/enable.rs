@@ -67,7 +67,12 @@ impl Enabling<'_> {
         };
         let Some(written) = written else { return Ok(None) };
         let Some(binding) = self.wait_until_bound(written).await? else { return Ok(None) };
-        let enabled = Enabled { provider: self.provider.name.clone(), listing: Some(self.provider.clone()), binding };
+        let enabled = Enabled {
+            provider: self.provider.name.clone(),
+            listing: Some(self.provider.clone()),
+            is_unknown: false,
+            binding,
+        };
         let body = enabled.to_response_for(Some(&export.spec.permission_claims));
         Ok(Some(body.ok_or_else(|| Internal::new("the provider has an invalid name"))?))
     }

@@ -83,7 +83,7 @@ impl Enablement for Handlers {
             };
         };
         if own.binding.metadata.deletion_timestamp.is_none() {
-            let dependents = bindings.dependents(&request.name);
+            let dependents = bindings.dependents(&request.name).map_err(loading)?;
             if !dependents.is_empty() {
                 let detail = "disable the providers that require this one first".to_owned();
                 return Err(RequiredByOthers { detail, dependents }.into());

@@ -38,6 +38,7 @@ impl Client {
     /// Returns the names by which role bindings refer to the caller.
     ///
     /// `GET /api/portal/user`
+    #[inline]
     pub fn describe_user(
         &self,
         request: &DescribeUserRequest,
@@ -48,6 +49,7 @@ impl Client {
     /// Lists the kinds that a provider adds to a workspace.
     ///
     /// `GET /api/portal/providers/{name}/kinds`
+    #[inline]
     pub fn list_kinds(
         &self,
         request: &ListKindsRequest,
@@ -58,6 +60,7 @@ impl Client {
     /// Returns the content of a kubeconfig for a workspace, without any secret.
     ///
     /// `GET /api/portal/orgs/{org}/workspaces/{ws}/cluster`
+    #[inline]
     pub fn describe_cluster(
         &self,
         request: &DescribeClusterRequest,

@@ -23,7 +23,7 @@ pub use self::taxonomy::TAXONOMY;
 /// The runtime, whose types handlers and callers need too.
 pub use counterpart;
 
-counterpart::generated_for!("0.1", "run `counterpart generate` again");
+counterpart::generated_for!("0.1", "run `cargo xtask regenerate` again");
 
 /// URLs of the servers that the contract lists.
 pub const SERVERS: &[&str] = &["/"];

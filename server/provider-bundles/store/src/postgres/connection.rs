@@ -27,7 +27,9 @@ const PLANNER_SETTINGS: [&str; 8] = [
 ];
 
 /// sqlx names a time zone when it connects. A pooler has its own connections, and passes the value on with `SET`.
-const IS_DIRECT: &str = "SELECT FROM pg_settings WHERE name = 'TimeZone' AND source = 'client'";
+/// A hot standby would refuse the query if the user's default level is serializable.
+const IS_DIRECT: &str = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; \
+     SELECT FROM pg_settings WHERE name = 'TimeZone' AND source = 'client'";
 
 /// More than there are statements.
 const STATEMENT_CACHE: usize = 128;

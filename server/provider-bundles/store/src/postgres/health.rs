@@ -15,7 +15,8 @@ const TURN: Duration = Duration::from_secs(1);
 
 /// PostgreSQL shows a user what all of its sessions wait for. A commit that waits for a standby or a disk is exempt from
 /// `statement_timeout`, and does not notice that its client has left.
-const OBSERVE: &str = "SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean, \
+const OBSERVE: &str = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; \
+     SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean, \
      count(*) FILTER (WHERE wait_event = 'SyncRep') > 0, count(*) > 0 \
      FROM pg_stat_activity WHERE datname = current_database() AND usename = session_user \
      AND (wait_event = 'SyncRep' OR wait_event_type IN ('IO', 'LWLock')) \

@@ -84,7 +84,9 @@ impl Target {
     }
 
     async fn connect(self, host: &PgConnectOptions) -> Result<PgConnection, sqlx::Error> {
-        const STATE: &str = "SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean";
+        // A hot standby would refuse the query if the user's default level is serializable.
+        const STATE: &str = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; \
+             SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean";
         let mut connection = host.connect().await?;
         if self == Self::Any {
             return Ok(connection);

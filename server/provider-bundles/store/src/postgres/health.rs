@@ -13,6 +13,9 @@ use tokio::time::timeout;
 /// Maximum wait for the connection outside of the pool.
 const TURN: Duration = Duration::from_secs(1);
 
+/// Locking a row is a write that waits for the standby, changes nothing, and blocks no other such write.
+pub(super) const EMPTY_WRITE: &str = "SELECT FROM migration WHERE version = 1 FOR KEY SHARE";
+
 /// PostgreSQL shows a user what all of its sessions wait for. A commit that waits for a standby or a disk is exempt from
 /// `statement_timeout`, and does not notice that its client has left.
 const OBSERVE: &str = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; \
@@ -43,10 +46,8 @@ pub(super) struct Observation {
 impl Postgres {
     /// Checks that a write is committed within `patience`. Finding the reason of a failure can take as long again.
     pub async fn check_ready(&self, patience: Duration) -> Result<(), NotReady> {
-        // Locking a row is a write that waits for the standby, changes nothing, and blocks no other probe.
-        const WRITE: &str = "SELECT FROM migration WHERE version = 1 FOR KEY SHARE";
         let write = async {
-            self.session(Purpose::Background).await?.rows(WRITE, &[]).await?;
+            self.session(Purpose::Background).await?.rows(EMPTY_WRITE, &[]).await?;
             Ok::<(), StoreError>(())
         };
         let (error, symptom) = match timeout(patience, Box::pin(write)).await {

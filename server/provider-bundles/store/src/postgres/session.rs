@@ -135,10 +135,16 @@ impl PooledSession {
         let is_alone = self.state == State::NoTransaction && !matches!(command, Command::Begin);
         self.reset = Some(if is_alone { "SELECT" } else { "ROLLBACK" });
         let exchange = command.exchange(connection, &self.pool, self.purpose);
-        let commits = is_alone || matches!(command, Command::Commit);
-        let (result, warning) = if commits { warnings::listen(exchange).await } else { (exchange.await, None) };
+        let commits = (is_alone && !command.is_repeatable()) || matches!(command, Command::Commit);
+        let (result, mut warning) = if commits { warnings::listen(exchange).await } else { (exchange.await, None) };
         self.reset = None;
         let response = result.map_err(|error| classify::failure(&error))?;
+        if let Some(first) = warning {
+            self.reset = Some("ROLLBACK");
+            warning =
+                Box::pin(warnings::confirm(connection, first)).await.unwrap_or_else(|error| Some(error.to_string()));
+            self.reset = None;
+        }
         match warning {
             Some(warning) => Err(StoreError::Unavailable(format!("the commit was not confirmed: {warning}")).into()),
             None => Ok(response),

@@ -2,8 +2,11 @@
 //!
 //! If an operator cancels a commit that waits for a synchronous standby, PostgreSQL reports success, and only a warning
 //! reveals that the standby lacks the change. sqlx passes warnings to nothing but `tracing`, so a statement that commits
-//! runs with a subscriber of its own. The text depends on the server's language, so any warning counts.
+//! runs with a subscriber of its own. The text depends on the server's language, so a second commit tells this warning from
+//! others, such as those of a trigger or of an overdue vacuum.
 
+use super::connection::{Connection, Route};
+use super::health::EMPTY_WRITE;
 use std::cell::Cell;
 use std::fmt::Debug;
 use std::sync::LazyLock;
@@ -28,6 +31,21 @@ pub(super) async fn listen<T>(statement: impl Future<Output = T>) -> (T, Option<
         (result, WARNING.with(Cell::take))
     };
     WARNING.scope(Cell::new(None), listening).await
+}
+
+/// Finds out whether the standby has a commit that came with this warning. Returns a warning if that stays in doubt.
+///
+/// The standby confirms a later commit only when it has all earlier ones.
+pub(super) async fn confirm(connection: &mut Connection, warning: String) -> Result<Option<String>, sqlx::Error> {
+    // A pooler could send the second commit to a promoted standby. Behind it, only `COMMIT` itself is listened to.
+    if connection.route == Route::Pooler {
+        return Ok(Some(warning));
+    }
+    tracing::warn!(%warning, "PostgreSQL has sent a warning with a commit");
+    sqlx::raw_sql("BEGIN").execute(&mut connection.raw).await?;
+    sqlx::raw_sql(EMPTY_WRITE).execute(&mut connection.raw).await?;
+    let (result, warning) = listen(sqlx::raw_sql("COMMIT /* confirmation */").execute(&mut connection.raw)).await;
+    result.map(|_| warning)
 }
 
 struct Listener;

@@ -89,6 +89,9 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
     let cancel = async {
         eventually("both wait", async || of_waiting("count(*)") == "5").await;
         of_waiting("pg_cancel_backend(pid)");
+        let confirming = "count(*) FILTER (WHERE query LIKE '%confirmation%')";
+        eventually("both wait again", async || of_waiting(confirming) == "2").await;
+        of_waiting("pg_cancel_backend(pid)");
     };
     let (committed, appended, ()) = tokio::join!(change.commit(), other.append(entry("cancelled").into()), cancel);
     for result in [committed, appended] {
@@ -97,6 +100,22 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
 
     configure(&server, "RESET synchronous_standby_names");
     eventually("it is ready", async || store.check_ready(SHORT).await.is_ok()).await;
+}
+
+#[tokio::test]
+async fn an_unrelated_warning_fails_no_commit() {
+    const WARN: &str = "CREATE FUNCTION warn() RETURNS trigger LANGUAGE plpgsql AS \
+         $$ BEGIN RAISE WARNING 'unrelated'; RETURN NULL; END $$; \
+         CREATE CONSTRAINT TRIGGER warns AFTER INSERT ON audit_unsealed INITIALLY DEFERRED \
+         FOR EACH ROW EXECUTE FUNCTION warn()";
+    let Some(database) = TestDatabase::create() else { return };
+    let store = database.open().await;
+    database.query(WARN).unwrap();
+    store.append(entry("alone").into()).await.unwrap();
+    let mut change = store.begin().await.unwrap();
+    change.append_audit(entry("in a transaction").into()).await.unwrap();
+    change.commit().await.unwrap();
+    assert_eq!(database.query("SELECT count(*) FROM audit_unsealed").unwrap(), "2");
 }
 
 #[tokio::test]

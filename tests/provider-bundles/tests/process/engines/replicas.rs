@@ -1,6 +1,7 @@
 //! Several servers on one PostgreSQL.
 
 use counterpart_provider_bundles_tests::process::{Engines, World, bundle, eventually, run};
+use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
 
 use super::{BUNDLES, is_ready, metric, read_status};
@@ -56,4 +57,27 @@ async fn only_one_server_with_the_embedded_checker_serves() {
     second.stop().await;
     eventually("the first serves again", async || is_ready(&first).await).await;
     assert_eq!(read_status(&ada, &later).await, 200);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn behind_a_pooler_a_successor_waits_for_the_lease_of_a_killed_server() {
+    let Some(mut world) = World::on(Engines::POSTGRES) else { return };
+    let Some(_pooler) = world.add_pooler() else { return };
+    let set_lease = |duration: &str| {
+        let sql = format!("UPDATE counterpart_bundles.server_leases SET duration = '{duration}'");
+        world.postgres().query(world.database_url(), &sql).unwrap();
+    };
+    let first = world.serve();
+    set_lease("1 hour");
+    first.kill();
+    let successor = std::thread::scope(|scope| {
+        let (starting, log) = (scope.spawn(|| world.serve()), world.logs().join("1.json"));
+        let is_waiting = || std::fs::read_to_string(&log).is_ok_and(|log| log.contains("waiting until the lock"));
+        eventually_blocking("it waits", || is_waiting() || starting.is_finished());
+        assert!(!starting.is_finished());
+        set_lease("0");
+        starting.join().unwrap()
+    });
+    world.caller(&successor, "ada").create(BUNDLES, bundle("later", 0)).await;
+    successor.stop().await;
 }

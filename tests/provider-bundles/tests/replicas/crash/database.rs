@@ -6,7 +6,9 @@ use std::time::{Duration, Instant};
 use counterpart_provider_bundles_tests::process::{Engines, World, bundle, run};
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
+use counterpart_test_support::wait::eventually_blocking;
 
 use super::campaign::Campaign;
 use super::cluster::{CONNECTIONS, Cluster};
@@ -95,6 +97,48 @@ async fn fail_over(cluster: &Cluster, servers: &Injector<'_>, standby: &mut Post
 async fn await_recovery(cluster: &Cluster, servers: &Injector<'_>) {
     servers.await_changes(None);
     cluster.await_readiness(200, "ready").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_grant_that_the_standby_lacks_lets_no_caller_in() {
+    const WAITING: &str =
+        "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'grant' AND wait_event = 'SyncRep'";
+    if !slow_tests() {
+        return;
+    }
+    for Installation { engines, replicas } in installations() {
+        let Some(mut world) = World::on(engines) else { return };
+        let mut standby = world.add_standby();
+        let cluster = Cluster::new(world, replicas);
+        let (world, servers) = (&cluster.world, Injector::start(&cluster));
+        cluster.insist(0, creation_by("eve", "before"), Outcome::Denied).await;
+
+        standby.crash();
+        world.write("later.txt", LATER_GRANT);
+        let grant = Program::start(world.command(&["relationships", "touch", "later.txt"]).env("PGAPPNAME", "grant"));
+        eventually_blocking("the grant waits for the standby", || cluster.query(WAITING) == "1");
+        // Recovery makes a commit visible without waiting for the standby.
+        world.postgres().crash();
+        drop(grant);
+        world.postgres().restart();
+        assert_eq!(
+            cluster.query(&format!("SELECT count(*) FROM relationships WHERE relationship = '{LATER_GRANT}'")),
+            "1"
+        );
+        cluster.await_readiness(503, "synchronous standby").await;
+        assert_eq!(cluster.send(0, creation_by("eve", "visible")).await.outcome(), Outcome::Failed);
+
+        world.postgres().crash();
+        standby.restart();
+        standby.promote();
+        std::mem::swap(&mut *world.postgres(), &mut standby);
+        cluster.await_readiness(200, "ready").await;
+        for replica in cluster.replicas() {
+            cluster.insist(replica, creation_by("eve", &format!("lost-{replica}")), Outcome::Denied).await;
+        }
+        assert_eq!(cluster.query("SELECT count(*) FROM bundles"), "0");
+        servers.stop().await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -106,16 +106,14 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
 async fn an_unrelated_warning_fails_no_commit() {
     const WARN: &str = "CREATE FUNCTION warn() RETURNS trigger LANGUAGE plpgsql AS \
          $$ BEGIN RAISE WARNING 'unrelated'; RETURN NULL; END $$; \
-         CREATE CONSTRAINT TRIGGER warns AFTER INSERT ON audit_unsealed INITIALLY DEFERRED \
-         FOR EACH ROW EXECUTE FUNCTION warn()";
+         CREATE TRIGGER warns AFTER INSERT ON audit_unsealed EXECUTE FUNCTION warn(); \
+         CREATE CONSTRAINT TRIGGER warns AFTER INSERT ON bundles INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION warn()";
     let Some(database) = TestDatabase::create() else { return };
     let store = database.open().await;
     database.query(WARN).unwrap();
     store.append(entry("alone").into()).await.unwrap();
-    let mut change = store.begin().await.unwrap();
-    change.append_audit(entry("in a transaction").into()).await.unwrap();
-    change.commit().await.unwrap();
-    assert_eq!(database.query("SELECT count(*) FROM audit_unsealed").unwrap(), "2");
+    insert(&store, new_bundle("deferred")).await;
+    assert_eq!(store.bundles(None, 1).await.unwrap().rows.len(), 1);
 }
 
 #[tokio::test]

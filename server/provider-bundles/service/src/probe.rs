@@ -4,7 +4,7 @@ use crate::checker::AnyChecker;
 use crate::metrics::ServiceMetrics;
 use crate::server_lock::LockStatus;
 use counterpart_process::Probe;
-use counterpart_store::{Database, Outbox};
+use counterpart_store::{Database, Outbox, Store};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -21,11 +21,20 @@ pub(crate) struct EngineProbe {
 
 impl EngineProbe {
     async fn check_database(&self) -> Result<(), &'static str> {
-        if let Database::Postgres(postgres) = &self.store {
-            return postgres.check_ready(TIMEOUT).await.map_err(|failure| not_ready(failure.reason, &failure.error));
-        }
+        let sqlite = match &self.store {
+            Database::Sqlite(sqlite) => sqlite,
+            Database::Postgres(postgres) => {
+                return postgres
+                    .check_ready(TIMEOUT)
+                    .await
+                    .map_err(|failure| not_ready(failure.reason, &failure.error));
+            }
+        };
         let read = timeout(TIMEOUT, self.store.probe()).await.map_err(|_| "the database does not respond")?;
-        read.map_err(|error| not_ready("the database cannot be read", &error))
+        read.map_err(|error| not_ready("the database cannot be read", &error))?;
+        // Even reads need the write lock, for their audit row.
+        let begun = timeout(TIMEOUT, sqlite.begin()).await.map_err(|_| "the database is locked by a long write")?;
+        begun.map(drop).map_err(|error| not_ready("the database cannot be written", &error))
     }
 }
 

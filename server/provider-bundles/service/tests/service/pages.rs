@@ -1,6 +1,8 @@
 //! The operator pages and the documentation.
 
 use crate::support::{World, get, request, send};
+use counterpart_store::{Database, Location, Store};
+use counterpart_test_support::wait::eventually;
 
 fn body(answer: &str) -> &str {
     answer.split_once("\r\n\r\n").unwrap().1
@@ -54,5 +56,18 @@ async fn operator_pages_only_allow_get_and_head() {
             send(running.address(), &request(&format!("POST {path}"), "ada", "Connection: close\r\n", "{}")).await;
         assert!(post.starts_with("HTTP/1.1 405 ") && post.contains("allow: GET, HEAD\r\n"), "{post}");
     }
+    running.stop().await;
+}
+
+#[tokio::test]
+async fn readiness_fails_while_another_process_keeps_the_write_lock() {
+    let world = World::new();
+    let running = world.start().await;
+    let other = Database::open_shared(&Location::File(world.settings().database)).await.unwrap();
+    let change = other.begin().await.unwrap();
+    let readiness = async || get(running.address(), "/readyz", "ada").await;
+    eventually("it names the lock", async || readiness().await.contains("locked")).await;
+    drop(change);
+    eventually("it is ready", async || readiness().await.starts_with("HTTP/1.1 200 ")).await;
     running.stop().await;
 }

@@ -126,7 +126,7 @@ impl World {
     /// Starts a PgBouncer, through which programs then reach PostgreSQL. `None` if it is not installed.
     #[must_use]
     pub fn add_pooler(&mut self) -> Option<PgBouncer> {
-        let pooler = PgBouncer::start(&self.postgres(), "bundles", PASSWORD)?;
+        let pooler = PgBouncer::start(&self.postgres(), "bundles", PASSWORD, 20)?;
         self.database_url = format!("postgres://bundles@{}/bundles", pooler.address());
         Some(pooler)
     }

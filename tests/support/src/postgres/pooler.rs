@@ -22,24 +22,27 @@ pub struct PgBouncer {
 }
 
 impl PgBouncer {
-    /// Starts a pooler for a server on TCP. It lets every client in as this user. `None` if the component is missing.
+    /// Starts a pooler for a server on TCP. It lets every client in as this user, and has up to `sessions` sessions in
+    /// each database. `None` if the component is missing.
     #[must_use]
-    pub fn start(postgres: &Postgres, user: &str, password: &str) -> Option<Self> {
+    pub fn start(postgres: &Postgres, user: &str, password: &str, sessions: usize) -> Option<Self> {
         let program = component("COUNTERPART_PGBOUNCER")?;
         let (account, server, address) = (Account::find(), postgres.address(), reserve_address());
+        let name = format!("pgbouncer-{}", address.port());
+        let (settings_file, log) = (format!("{name}.ini"), format!("{name}.log"));
         let settings = format!(
             "[databases]\n* = host={} port={} user={user} password={password}\n[pgbouncer]\nlisten_addr = {}\n\
              listen_port = {}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\n\
-             admin_users = {ADMIN}\nlogfile = pgbouncer.log\n",
+             default_pool_size = {sessions}\nadmin_users = {ADMIN}\nlogfile = {log}\n",
             server.ip(),
             server.port(),
             address.ip(),
             address.port()
         );
-        account.write(&postgres.folder.join("pgbouncer.ini"), &settings);
+        account.write(&postgres.folder.join(&settings_file), &settings);
         let mut command = account.command(&program, &postgres.folder);
-        let process = Program::start(command.arg("pgbouncer.ini").stderr(Stdio::null()));
-        let (log, greeting) = (postgres.folder.join("pgbouncer.log"), format!("listening on {address}"));
+        let process = Program::start(command.arg(&settings_file).stderr(Stdio::null()));
+        let (log, greeting) = (postgres.folder.join(&log), format!("listening on {address}"));
         eventually_blocking("PgBouncer listens", || fs::read_to_string(&log).is_ok_and(|log| log.contains(&greeting)));
         Some(Self { address, psql: postgres.client("psql"), _process: process })
     }

@@ -76,7 +76,7 @@ async fn check_next_numbers(source: &impl Everything, target: &impl Everything) 
 #[tokio::test]
 async fn a_current_file_is_copied_in_batches_through_a_pooler() {
     let Some(database) = TestDatabase::create() else { return };
-    let Some(pooler) = Pooler::start(&database).await else { return };
+    let Some(pooler) = Pooler::start(&database) else { return };
     let (path, _folder) = released_file("f3c8d93");
     let source = Sqlite::open(&path).await.unwrap();
     let mut change = source.begin().await.unwrap();

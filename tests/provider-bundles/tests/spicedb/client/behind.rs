@@ -153,7 +153,7 @@ async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
     let replica = world.replica().await;
     assert!(observes(&replica, 0).await);
 
-    let shared = format!("{}\ndefinition order {{ relation buyer: user }}", world.server.read_schema().await);
+    let shared = format!("{}\ndefinition order {{ relation buyer: user; }}", world.server.read_schema().await);
     world.server.schema(&shared).await.unwrap();
     // More than one read or write of SpiceDB takes.
     let mut lost: Vec<_> = (1..=1001).map(|id| stored(&format!("cloud:{id}"), "viewer", "group:a#member")).collect();

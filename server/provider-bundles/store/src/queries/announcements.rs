@@ -23,6 +23,12 @@ pub(crate) async fn insert<S: Session>(session: &mut S, marker: &str) -> Result<
     Ok(())
 }
 
-pub(crate) async fn contains(session: &mut impl Session, marker: &str) -> Result<bool, StoreError> {
+pub(crate) async fn contains<S: Session>(session: &mut S, marker: &str) -> Result<bool, StoreError> {
+    // `relationships compare` does not migrate. On SQLite, a view stands in for the table.
+    const HAS_TABLE: Dialects =
+        Dialects { sqlite: "SELECT 1", postgres: "SELECT 1 WHERE to_regclass('announcements') IS NOT NULL" };
+    if session.row(S::dialect(&HAS_TABLE), &[]).await?.is_none() {
+        return Ok(false);
+    }
     Ok(session.row("SELECT at FROM announcements WHERE marker = $1", &[marker.into()]).await?.is_some())
 }

@@ -1,6 +1,6 @@
 //! Opening databases: new, foreign and unsuitable ones.
 
-use crate::server::{PASSWORD, TestDatabase, USER, patient};
+use crate::server::{PASSWORD, TestDatabase, USER, VERIFIER, patient};
 use counterpart_store::{Address, Postgres};
 use tokio::task::JoinSet;
 
@@ -15,6 +15,27 @@ async fn replicas_start_at_once_and_agree_on_cursor_keys() {
     let keys = replicas.join_all().await;
     assert!(keys.iter().all(|key| key.starts_with("key ") && *key == keys[0]), "{keys:?}");
     assert_eq!(database.query("SELECT count(*) = max(version) FROM migration").unwrap(), "t");
+}
+
+#[tokio::test]
+async fn roles_keep_their_rights_when_an_administrator_migrates() {
+    const FIRST: &str = include_str!("../../src/postgres/migrations/0001.sql");
+    let Some(database) = TestDatabase::create() else { return };
+    let server = database.server;
+    server
+        .query(&server.url(), &format!("CREATE USER migrator SUPERUSER PASSWORD '{VERIFIER}'; CREATE ROLE reader"))
+        .unwrap();
+    let released = format!(
+        "CREATE SCHEMA counterpart_bundles; CREATE TABLE migration AS SELECT 1::bigint AS version, now(); {FIRST} \
+         GRANT SELECT ON ALL TABLES IN SCHEMA counterpart_bundles TO reader"
+    );
+    database.query(&released).unwrap();
+    let address = server.tls_url_for("migrator", PASSWORD, &database.name).parse().expect("an address");
+    Postgres::open(patient(address)).await.expect("open").close().await;
+    let rights = "SELECT DISTINCT has_table_privilege(oid, 'INSERT'), has_table_privilege('reader', oid, 'SELECT'), \
+                  has_table_privilege('reader', oid, 'INSERT') \
+                  FROM pg_class WHERE relkind = 'r' AND relnamespace = 'counterpart_bundles'::regnamespace";
+    assert_eq!(database.query(rights).unwrap(), "t|t|f");
 }
 
 #[tokio::test]

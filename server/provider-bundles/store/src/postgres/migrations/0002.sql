@@ -20,7 +20,6 @@ END $$;
 CREATE TRIGGER audit_keeps_rows AFTER DELETE ON audit REFERENCING OLD TABLE AS deleted
 EXECUTE FUNCTION refuse_unarchived();
 
-
 -- The locks of servers behind a pooler. Unlogged, so that a crash or a failover ends them, as it ends advisory locks.
 CREATE UNLOGGED TABLE server_leases (
     id uuid PRIMARY KEY,
@@ -31,7 +30,6 @@ CREATE UNLOGGED TABLE server_leases (
     duration interval NOT NULL
 );
 
-
 -- The marker of each write to SpiceDB, committed before it is sent, with the time in seconds.
 CREATE TABLE announcements (
     marker text COLLATE "C" PRIMARY KEY,
@@ -39,3 +37,20 @@ CREATE TABLE announcements (
 );
 
 CREATE INDEX announcements_at ON announcements (at);
+
+-- The roles that use the earlier tables get the same rights on the new ones, whichever role runs this migration.
+DO $$
+DECLARE
+    statement text;
+BEGIN
+    FOR statement IN
+        SELECT format('GRANT %s ON %I TO %s', privilege_type, added,
+                      CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+        FROM (VALUES ('audit_anchors', 'audit'), ('server_leases', 'outbox'), ('announcements', 'outbox'))
+                 AS tables (added, model)
+             JOIN pg_class ON oid = model::regclass,
+             aclexplode(coalesce(relacl, acldefault('r', relowner)))
+    LOOP
+        EXECUTE statement;
+    END LOOP;
+END $$;

@@ -12,7 +12,6 @@ BEGIN
     SELECT raise(ABORT, 'the audit log only grows; shorten it with `audit archive`');
 END;
 
-
 -- The marker of each write to SpiceDB, committed before it is sent, with the time in seconds.
 CREATE TABLE announcements (
     marker TEXT NOT NULL PRIMARY KEY,

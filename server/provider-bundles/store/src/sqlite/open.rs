@@ -37,8 +37,9 @@ impl Sqlite {
             opened => return opened,
         };
         match SCHEMA.check(&to_read(&options)).await {
-            Ok(()) => Ok(Self::for_writing(&options, None)),
-            // A server of an older release would not notice the changes.
+            // The second schema has all tables for granting and revoking, which must not wait for the server's upgrade.
+            Ok(()) | Err(OpenError::Older { found: 2, .. }) => Ok(Self::for_writing(&options, None)),
+            // A server of the first schema would not notice the changes.
             Err(OpenError::Older { .. }) => Err(in_use),
             Err(error) => Err(error),
         }

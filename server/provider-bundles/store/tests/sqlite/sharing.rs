@@ -1,15 +1,16 @@
 //! Commands next to a server, and files with the first schema.
 
-use crate::file::directory;
+use crate::file::{ask, directory};
+use crate::suite::administration::actor;
 use counterpart_database::FileLock;
-use counterpart_store::{AuditLog, OpenError, RelationshipLog, Relationships, Sqlite, Verdict};
+use counterpart_store::{AccessChange, AuditLog, Database, OpenError, RelationshipLog, Relationships, Sqlite, Verdict};
 use std::path::PathBuf;
 use tempfile::TempDir;
 
-fn released_file(directory: &TempDir) -> PathBuf {
+fn released_file(release: &str, directory: &TempDir) -> PathBuf {
     let path = directory.path().join("bundles.db");
-    let stored = counterpart_test_support::root().join("tests/compatibility/fixtures/f3c8d93/data/bundles/bundles.db");
-    std::fs::copy(stored, &path).expect("copy");
+    let stored = format!("tests/compatibility/fixtures/{release}/data/bundles/bundles.db");
+    std::fs::copy(counterpart_test_support::root().join(stored), &path).expect("copy");
     path
 }
 
@@ -29,9 +30,22 @@ async fn a_command_writes_next_to_a_server() {
 }
 
 #[tokio::test]
-async fn no_command_writes_next_to_a_server_of_an_earlier_release() {
+async fn a_command_revokes_next_to_a_server_of_the_second_schema() {
     let directory = directory();
-    let path = released_file(&directory);
+    let path = released_file("50d1d47", &directory);
+    let _server = FileLock::take(&path, ".lock").expect("lock");
+    let command = Database::from(Sqlite::open_shared(&path).await.expect("open"));
+    let granted = command.load().await.expect("load");
+    let report = command.change_access(AccessChange::Revoke(&granted), &actor()).await.expect("revoke");
+    assert!(!report.changed.is_empty() && command.load().await.expect("load").is_empty());
+    command.close().await;
+    assert_eq!(ask(&path, "SELECT count(*) FROM sqlite_schema WHERE name = 'audit_anchors'").await, "0");
+}
+
+#[tokio::test]
+async fn no_command_writes_next_to_a_server_of_the_first_schema() {
+    let directory = directory();
+    let path = released_file("f3c8d93", &directory);
     let _server = FileLock::take(&path, ".lock").expect("lock");
     assert!(matches!(Sqlite::open_shared(&path).await, Err(OpenError::InUse(_))));
 }
@@ -39,7 +53,7 @@ async fn no_command_writes_next_to_a_server_of_an_earlier_release() {
 #[tokio::test]
 async fn a_released_file_reads_the_same_before_and_after_its_migration() {
     let directory = directory();
-    let path = released_file(&directory);
+    let path = released_file("f3c8d93", &directory);
     let read = async |store: Sqlite| {
         let log = (store.changes(0, 1000).await.expect("changes"), store.log_state().await.expect("state"));
         assert_eq!(log.0.len(), store.load().await.expect("load").len());

@@ -1,6 +1,7 @@
 //! Who runs a command.
 
 use counterpart_store::Actor;
+use std::process::Command;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct AuthorFlag {
@@ -17,10 +18,15 @@ impl AuthorFlag {
     }
 }
 
-/// With `sudo`, `USER` is the account of the service, not that of the person.
+/// With `sudo`, `USER` is the account of the service, not that of the person. Containers often lack all variables.
 fn user() -> String {
     let name = ["SUDO_USER", "USER", "LOGNAME"].into_iter().find_map(variable);
-    name.unwrap_or_else(|| "unknown".to_owned())
+    name.or_else(account).unwrap_or_else(|| "unknown".to_owned())
+}
+
+fn account() -> Option<String> {
+    let output = Command::new("id").arg("-un").output().ok()?;
+    Some(String::from_utf8_lossy(&output.stdout).trim().to_owned()).filter(|name| !name.is_empty())
 }
 
 fn machine() -> String {

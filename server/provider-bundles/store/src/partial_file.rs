@@ -17,11 +17,11 @@ impl PartialFile {
     /// Fails if a file has either name.
     pub fn create(target: &Path) -> io::Result<Self> {
         let path = with_suffix(target, ".partial");
-        private_file()
-            .create_new(true)
-            .write(true)
-            .open(&path)
-            .map_err(|error| io::Error::new(error.kind(), format!("cannot create `{}`: {error}", path.display())))?;
+        private_file().create_new(true).write(true).open(&path).map_err(|error| {
+            let is_taken = error.kind() == io::ErrorKind::AlreadyExists;
+            let help = if is_taken { "; delete it unless another command is writing it" } else { "" };
+            io::Error::new(error.kind(), format!("cannot create `{}`: {error}{help}", path.display()))
+        })?;
         let file = Self { path, target: target.to_owned(), is_published: false };
         // From here on, no other process can publish a file with this name.
         if target.try_exists()? {

@@ -51,7 +51,7 @@ pub(super) fn run(Flags { database, author, selection, file }: Flags) -> Command
         if let Some(extent) = &written {
             // The commit may have succeeded, so the file stays.
             store.record_archive(&extent.start, &extent.end, &actor).await.map_err(|error| {
-                let help = format!("keep it if `audit verify` reports {} rows as archived", extent.end.sequence);
+                let help = "keep it, and archive to another file";
                 Failure::new(format!("`{}` is written, but may not be recorded: {error}; {help}", file.display()))
             })?;
         }

@@ -72,6 +72,8 @@ async fn nothing_is_removed_without_a_sound_archive() {
     world.done(&["relationships", "touch", "relationships.yaml"]);
     assert_fails(&world, &["audit", "archive", "a"], 2, "--older-than");
     assert_fails(&world, &["audit", "archive", "--through", "1", "nowhere/a"], 1, "nothing was archived");
+    world.write("killed.partial", "");
+    assert_fails(&world, &["audit", "archive", "--through", "1", "killed"], 1, "delete it unless");
 
     let url = format!("sqlite://{}", world.file("bundles.db").display());
     let mut file = sqlx::SqliteConnection::connect(&url).await.unwrap();

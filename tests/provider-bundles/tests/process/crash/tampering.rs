@@ -10,7 +10,11 @@ const UNLOCK: &str = "DROP TRIGGER audit_keeps_rows; DROP TRIGGER audit_keeps_co
 const TAMPERINGS: &[(&str, &str, i64)] = &[
     ("a changed subject", "UPDATE audit SET subject = 'user:eve' WHERE sequence = 4", 4),
     ("a changed time", "UPDATE audit SET at = at + 1 WHERE sequence = 1", 1),
-    ("a changed decision", "UPDATE audit SET decision = 'denied' WHERE sequence = 5", 5),
+    (
+        "a changed decision",
+        "UPDATE audit SET decision = iif(decision = 'denied', 'granted', 'denied') WHERE sequence = 5",
+        5,
+    ),
     ("a changed count", "UPDATE audit SET item_count = coalesce(item_count, 0) + 1 WHERE sequence = 6", 6),
     ("changed members", "UPDATE audit SET fields = fields || ' slug' WHERE sequence = 7", 7),
     ("a changed object", "UPDATE audit SET object = object || '0' WHERE sequence = 2", 2),

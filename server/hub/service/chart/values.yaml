@@ -63,7 +63,7 @@ providers:
   authority: ""
   # The address of kcp for providers, if it differs from that in the hub's kubeconfig.
   serverUrl: ""
-  # Requests that may wait for one provider at the same time.
+  # Requests that may wait for one provider at the same time, and that one token may have open at kcp.
   requests: null
 
 requestTimeout: ""

@@ -1,8 +1,10 @@
 //! Requests that the hub passes on to the control plane. `lifecycle/through_hub.rs` covers `kubectl` and the SDK.
 
 use crate::forwarding::SecureBackend;
+use crate::proxies::read_until;
 use crate::shards::Shards;
 use axum::Router;
+use axum::body::{Body, Bytes};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_hub_tests::{Backend, ENTRIES, Identity, PROVIDERS, World, eventually};
@@ -10,6 +12,8 @@ use http::{Request, Uri};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use tokio::io::AsyncWriteExt;
+use tokio::net::TcpStream;
 use tokio_rustls::rustls::server::WebPkiClientVerifier;
 use tokio_rustls::rustls::{RootCertStore, crypto};
 
@@ -100,6 +104,25 @@ async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
     restart_with(&mut world, cluster, user).await;
     eventually("the hub's own requests have the certificate", async || requests.load(Ordering::Relaxed) > 0).await;
     assert_eq!(world.get(&path, Some("own")).await.status, 503, "the server insists on a certificate");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_watches_of_one_caller_leave_room_for_others() {
+    let mut world = World::without_hub().await;
+    world.options.provider_requests = 1;
+    let endless = || std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()));
+    let routes = Router::new().route("/clusters/a/watch", axum::routing::get(endless)).fallback(async || "other");
+    let plane = Backend::serve(routes).await;
+    restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" })).await;
+    let mut watch = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
+    watch.write_all(b"GET /clusters/a/watch HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n").await.unwrap();
+    assert!(read_until(&mut watch, "\r\n\r\n").await.starts_with("HTTP/1.1 200"));
+
+    for (token, expected) in [("ada", 429), ("ada again", 401), ("bob", 200)] {
+        assert_eq!(world.get("/clusters/a/api", Some(token)).await.status, expected, "{token}");
+    }
+    drop(watch);
+    eventually("the place is free", async || world.get("/clusters/a/api", Some("ada")).await.status == 200).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -94,7 +94,7 @@ impl Forwarder {
         let peer = request.extensions().get::<ConnectInfo<SocketAddr>>().map(|peer| peer.ip());
         let forwarding = Forwarding { origin: &origin, prefix: &prefix, peer };
         let prepare = |headers: &mut HeaderMap| prepare_request(headers, &forwarding, identity);
-        let passage = Passage { target: destination.target, place, permit };
+        let passage = Passage { target: destination.target, places: vec![place], permit };
         let mut response = self.transport.pass(request, passage, prepare).await?;
         rewrite_locations(response.headers_mut(), &destination.address, &prefix);
         Ok(response)

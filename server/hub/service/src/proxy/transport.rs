@@ -30,7 +30,7 @@ pub(crate) enum ForwardError {
 /// Where a request goes, and what it holds until its response has ended.
 pub(super) struct Passage {
     pub(super) target: Uri,
-    pub(super) place: Place,
+    pub(super) places: Vec<Place>,
     pub(super) permit: Permit,
 }
 
@@ -55,7 +55,7 @@ impl Transport {
     pub(super) async fn pass(
         &self,
         mut request: Request<Body>,
-        Passage { target, place, permit }: Passage,
+        Passage { target, places, permit }: Passage,
         prepare: impl FnOnce(&mut HeaderMap),
     ) -> Result<Response<Body>, ForwardError> {
         let protocol = request.headers().get(UPGRADE).cloned();
@@ -71,13 +71,13 @@ impl Transport {
         let protocol = response.headers().get(UPGRADE).cloned();
         clean_response(response.headers_mut());
         if response.status() != StatusCode::SWITCHING_PROTOCOLS {
-            return Ok(response.map(|body| holding(permit.guard(body), place)));
+            return Ok(response.map(|body| holding(permit.guard(body), places)));
         }
         let (Some(caller), Some(protocol)) = (caller, protocol) else { return Err(ForwardError::Unreachable) };
         set_upgrade(response.headers_mut(), protocol);
         let receiver = hyper::upgrade::on(&mut response);
         // Without a closing frame, both ends of a WebSocket report an abnormal closure.
-        tokio::spawn(async move { permit.limit(connect(caller, receiver, place)).await });
+        tokio::spawn(async move { permit.limit(connect(caller, receiver, places)).await });
         Ok(response)
     }
 
@@ -107,10 +107,10 @@ pub(super) fn tcp_connector() -> HttpConnector {
     connector
 }
 
-/// Frees a place when the body is dropped.
-fn holding(body: Body, place: Place) -> Body {
+/// Frees places when the body is dropped.
+fn holding(body: Body, places: Vec<Place>) -> Body {
     watch(body, move || {
-        let _held = &place;
+        let _held = &places;
     })
 }
 
@@ -120,7 +120,7 @@ fn set_upgrade(headers: &mut HeaderMap, protocol: HeaderValue) {
 }
 
 /// Copies data between two connections until both are closed.
-async fn connect(caller: OnUpgrade, receiver: OnUpgrade, _place: Place) {
+async fn connect(caller: OnUpgrade, receiver: OnUpgrade, _places: Vec<Place>) {
     if let (Ok(caller), Ok(receiver)) = tokio::join!(caller, receiver) {
         let (mut caller, mut receiver) = (TokioIo::new(caller), TokioIo::new(receiver));
         let _ = tokio::io::copy_bidirectional(&mut caller, &mut receiver).await;

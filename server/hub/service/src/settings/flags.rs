@@ -102,7 +102,8 @@ pub(crate) struct OptionFlags {
     /// PEM file with authorities that verify providers at `https://` addresses, in addition to those of the system
     #[arg(long, env = "COUNTERPART_PROVIDER_CA_FILE", value_name = "FILE")]
     pub(super) provider_ca_file: Option<String>,
-    /// Requests that may wait for one provider at the same time; further ones get 503 [default: 256]
+    /// Requests that may wait for one provider at the same time; further ones get 503. Also the requests and watches
+    /// that one token may have open at the control plane [default: 256]
     #[arg(long, env = "COUNTERPART_PROVIDER_REQUESTS", value_name = "NUMBER")]
     pub(super) provider_requests: Option<String>,
     /// Maximum time of a tool that keeps reporting progress, from `5s` to `1h` [default: 10m]

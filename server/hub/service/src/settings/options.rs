@@ -33,7 +33,7 @@ pub struct Options {
     pub groups_prefix: String,
     /// A PEM file with authorities that verify providers, in addition to those of the system.
     pub provider_ca_file: Option<PathBuf>,
-    /// Requests that may wait for one provider at the same time.
+    /// Requests that may wait for one provider at the same time, and that one token may have open at the control plane.
     pub provider_requests: usize,
     /// Maximum time of a tool that keeps reporting progress.
     pub tool_timeout: Duration,

@@ -23,6 +23,7 @@ use kube::Config;
 use kube::client::ConfigExt;
 use serde_json::json;
 use std::fmt;
+use std::hash::{BuildHasher, RandomState};
 use std::time::Duration;
 
 pub(super) use self::request::is_for_control_plane;
@@ -36,10 +37,12 @@ pub(crate) struct PassThrough {
     /// The kubeconfig of the hub can get another authority at any time.
     transports: Recent<Trust, Transport>,
     timeout: Duration,
-    /// Requests whose response has not begun, by workspace: one on a broken shard holds up only its own callers.
-    waiting: Shares,
     /// All requests whose response has not ended.
     open: Shares,
+    /// The same by token. A share for each workspace could be used up by strangers, since no token is verified here.
+    open_by_token: Shares,
+    /// Keeps the tokens themselves out of the shares.
+    hasher: RandomState,
 }
 
 /// How a server is verified.
@@ -64,8 +67,9 @@ impl PassThrough {
             plane,
             transports: Recent::new(Duration::from_hours(1), 8),
             timeout: silence_timeout(settings),
-            waiting: Shares::new(options.provider_requests),
             open: Shares::new(open_places(settings, options)),
+            open_by_token: Shares::new(options.provider_requests),
+            hasher: RandomState::new(),
         }
     }
 
@@ -78,8 +82,9 @@ impl PassThrough {
     async fn pass(&self, request: Request<Body>) -> Result<Response<Body>, Refusal> {
         let route = Route::parse(request.uri())?;
         let authorization = credentials(request.headers())?;
-        let _waiting = self.waiting.take(&route.workspace).ok_or(ForwardError::Overloaded)?;
-        let place = self.open.take("").ok_or(ForwardError::Overloaded)?;
+        let own_place = self.open_by_token.take(&self.hasher.hash_one(&authorization).to_string());
+        let too_many = Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too many requests with this token are open");
+        let places = vec![own_place.ok_or(too_many)?, self.open.take("").ok_or(ForwardError::Overloaded)?];
         let config = self.receiver(&route).await?;
         let target = format!("{}{}", config.cluster_url.to_string().trim_end_matches('/'), route.target);
         let target = target.parse().map_err(|_| Refusal::new(StatusCode::URI_TOO_LONG, "the address is too long"))?;
@@ -88,7 +93,7 @@ impl PassThrough {
             headers.insert(AUTHORIZATION, authorization);
         };
         let transport = self.transport(&config).map_err(|error| unavailable(&error))?;
-        Ok(transport.pass(request, Passage { target, place, permit: Permit::UNLIMITED }, prepare).await?)
+        Ok(transport.pass(request, Passage { target, places, permit: Permit::UNLIMITED }, prepare).await?)
     }
 
     /// The address of the server that gets a request, and how to verify it.

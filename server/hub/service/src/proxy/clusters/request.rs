@@ -38,8 +38,6 @@ const KNOWN_FIELDS: [&str; 14] = [
 pub(super) struct Route {
     /// Host and port.
     pub(super) shard: Option<String>,
-    /// The path at the hub up to the name of the workspace.
-    pub(super) workspace: String,
     /// Path and query at the receiver, as they were sent.
     pub(super) target: String,
 }
@@ -67,12 +65,7 @@ impl Route {
             }
             None => (None, path),
         };
-        let (before, after) = path.split_once(CLUSTERS).unwrap_or_default();
-        Ok(Self {
-            shard,
-            workspace: format!("{before}{CLUSTERS}{}", after.split('/').next().unwrap_or_default()),
-            target: uri.query().map_or_else(|| rest.to_owned(), |query| format!("{rest}?{query}")),
-        })
+        Ok(Self { shard, target: uri.query().map_or_else(|| rest.to_owned(), |query| format!("{rest}?{query}")) })
     }
 }
 
@@ -103,7 +96,8 @@ fn token(headers: &HeaderMap) -> Option<String> {
         "basic" => String::from_utf8(STANDARD.decode(value.trim()).ok()?).ok()?.split_once(':')?.1.to_owned(),
         _ => return None,
     };
-    Some(token).filter(|token| !token.is_empty())
+    // kcp ignores what follows a space, so one token could pass for many.
+    Some(token).filter(|token| !token.is_empty() && !token.contains(char::is_whitespace))
 }
 
 /// Whether no server on the way can resolve a segment to another path. Kubernetes allows neither `/` nor `%` in names.
@@ -126,7 +120,6 @@ mod tests {
     fn a_shard_is_named_in_front_of_the_path() {
         let expected = Route {
             shard: Some("[::1]:6443".to_owned()),
-            workspace: "/shards/%5B::1%5D:6443/services/apiexport/c/e/clusters/*".to_owned(),
             target: "/services/apiexport/c/e/clusters/*/api/?a=../%2F".to_owned(),
         };
         assert_eq!(route("/shards/%5B::1%5D:6443/services/apiexport/c/e/clusters/*/api/?a=../%2F"), Ok(expected));

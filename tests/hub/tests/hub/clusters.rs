@@ -150,7 +150,13 @@ async fn each_listed_shard_is_reached_and_no_other_host() {
     }
     assert_eq!(world.get(&entries, Some(&token)).await.status, 200, "the server of the hub's kubeconfig");
 
+    // An unknown host makes the hub read its list again, which fails the second time.
     let (other, requests) = counting_backend().await;
-    let reply = world.get(&format!("/shards/{}{entries}", other.url.replace("http://", "")), Some(&token)).await;
-    assert_eq!((reply.status, requests.load(Ordering::Relaxed)), (404, 0));
+    for failure in [None, Some(503)] {
+        shards.fail_front(failure);
+        let reply = world.get(&format!("/shards/{}{entries}", other.url.replace("http://", "")), Some(&token)).await;
+        assert_eq!((reply.status, requests.load(Ordering::Relaxed)), (503, 0));
+    }
+    let reply = world.get(&format!("/shards/{}{entries}", endpoint(1).authority().unwrap()), Some(&token)).await;
+    assert_eq!(reply.status, 200, "{reply:?}");
 }

@@ -103,7 +103,9 @@ impl PassThrough {
         let mut config = self.plane.config_without_credentials().ok_or(Refusal::new(StatusCode::FORBIDDEN, message))?;
         let Some(authority) = &route.shard else { return Ok(config) };
         let shard = self.shards.find(authority).await.map_err(|error| unavailable(&error))?;
-        let shard = shard.ok_or(Refusal::new(StatusCode::NOT_FOUND, "the control plane lists no such shard"))?;
+        // After a 404, a controller would take the objects of this shard for deleted.
+        let unknown = Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "the hub knows no such shard");
+        let shard = shard.ok_or(unknown)?;
         if let Some(url) = shard.direct_url {
             if !is_tls(&url) && is_tls(&config.cluster_url) {
                 return Err(Refusal::new(StatusCode::BAD_GATEWAY, "the shard does not use TLS, so it gets no token"));

@@ -7,12 +7,12 @@ use super::request::EXPORTS;
 use crate::platform::{CATALOGUE_EXPORT, CONTROLLERS};
 use crate::recent::Recent;
 use counterpart_hub_protocol::kinds::{APIExportEndpointSlice, Endpoint, EndpointSliceStatus};
-use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace};
+use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace, error_text};
 use http::Uri;
 use kube::Api;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams};
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 /// A removed shard is reached this much longer. A new one is found at once.
@@ -29,18 +29,32 @@ pub(super) struct Shard {
 pub(super) struct ShardList {
     plane: ControlPlane,
     recent: Recent<(), Arc<[Shard]>>,
+    last_read: Mutex<Option<Arc<[Shard]>>>,
 }
 
 impl ShardList {
     pub(super) fn new(plane: ControlPlane) -> Self {
-        Self { plane, recent: Recent::new(MEMORY, 2) }
+        Self { plane, recent: Recent::new(MEMORY, 2), last_read: Mutex::default() }
     }
 
     pub(super) async fn find(&self, authority: &str) -> Result<Option<Shard>, kube::Error> {
         let is_named = |shard: &Shard| shard.authority.eq_ignore_ascii_case(authority);
         let has_shard = |shards: &Arc<[Shard]>| shards.iter().any(is_named);
-        let shards = self.recent.get_or_confirm((), has_shard, Box::pin(self.read())).await?;
+        let shards = self.recent.get_or_confirm((), has_shard, Box::pin(self.read_or_keep())).await?;
         Ok(shards.iter().find(|shard| is_named(shard)).cloned())
+    }
+
+    /// The list is stored on some of the shards, and the others must stay reachable while those are down.
+    async fn read_or_keep(&self) -> Result<Arc<[Shard]>, kube::Error> {
+        let result = self.read().await;
+        let mut last_read = self.last_read.lock().unwrap_or_else(PoisonError::into_inner);
+        match result {
+            Ok(shards) => Ok(last_read.insert(shards).clone()),
+            Err(error) => {
+                tracing::warn!(error = error_text(&error), "the list of shards cannot be read");
+                last_read.clone().ok_or(error)
+            }
+        }
     }
 
     /// Completes the hub's slice to all shards, so that each is reached in the same way as for the hub's own watches.

@@ -16,10 +16,10 @@ kubeconfig:
 
 # The address at which users reach the hub, such as https://hub.example.com. The Ingress needs it.
 publicUrl: ""
-# The beginning of the `type` of problems, such as https://docs.example.org/problems/.
-problemTypeBase: ""
 # PEM of a private authority that verifies it, for `providers.throughHub`: --set-file publicAuthority=ca.pem
 publicAuthority: ""
+# The beginning of the `type` of problems, such as https://docs.example.org/problems/.
+problemTypeBase: ""
 
 issuer:
   # Required: the OpenID Connect issuer of users' tokens, as in their claim `iss`.

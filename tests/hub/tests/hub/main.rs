@@ -22,6 +22,7 @@ mod proxies;
 mod replicas;
 mod resilience;
 mod sdk;
+mod settings;
 mod shards;
 mod sign_in;
 mod streams;

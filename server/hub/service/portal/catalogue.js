@@ -29,9 +29,11 @@ export async function loadCatalogue() {
   const all = await request("GET", "/api/providers");
   const bindings = new Map(items.map((binding) => [binding.provider, binding]));
   // A provider that has been deleted needs a card too, so that the tenant can disable it.
-  const deleted = [...bindings.keys()].filter((name) => !all.items.some((provider) => provider.name === name))
-    .map((name) => ({ name, displayName: name, notReadyReason: "deleted", dependencies: [], permissionClaims: [] }));
-  const providers = [...all.items, ...deleted]
+  // One on a broken shard is missing as well, and its tenants must not give up their objects because it looks deleted.
+  const reason = (name) => (bindings.get(name).state === "broken" ? "deleted" : "unavailable");
+  const unlisted = [...bindings.keys()].filter((name) => !all.items.some((provider) => provider.name === name))
+    .map((name) => ({ name, displayName: name, notReadyReason: reason(name), dependencies: [], permissionClaims: [] }));
+  const providers = [...all.items, ...unlisted]
     .sort((one, other) => !one.category - !other.category
       || categoryOf(one).localeCompare(categoryOf(other)) || one.displayName.localeCompare(other.displayName))
     .map((provider) => ({ ...provider, binding: bindings.get(provider.name), isUsable: usable.includes(provider.name) }));
@@ -90,7 +92,7 @@ function card(provider) {
     note("", dependencies.length && `Requires ${displayNames(dependencies)}`),
     note("warn", missing.length && `Enable ${displayNames(missing)} first.`),
     note("", rejected.length && `No access to ${rejected.join(", ")}`),
-    note("", binding?.state === "enabled" && !provider.isUsable && "You may not use this provider."),
+    note("", binding?.state === "enabled" && provider.apiExport && !provider.isUsable && "You may not use this provider."),
     note("warn", undecided.length ? `A decision is needed: it asks for new access to ${undecided.join(", ")}` : binding?.message),
     note("bad", !ready && `Not ready: ${provider.notReadyReason}`),
     element("footer", {},

@@ -35,6 +35,17 @@ async fn a_tenant_enables_uses_and_disables_a_provider() {
     open_child_page(&browser).await;
     use_page(&browser).await;
     disable(&browser, &world).await;
+    only_broken_bindings_look_deleted(&browser).await;
+}
+
+/// The catalogue also lacks the providers of a broken shard. The page gets such responses from here.
+async fn only_broken_bindings_look_deleted(browser: &Browser) {
+    let items = json!([{ "provider": "away", "state": "enabled" }, { "provider": "gone", "state": "broken" }]);
+    let list = format!("{{ items: path.endsWith('/enabled') ? {items} : [], usable: [] }}");
+    browser.value(&format!("void (fetch = async path => Response.json({list}))")).await;
+    let reasons = "import('/portal/catalogue.js').then(module => module.loadCatalogue())\
+                   .then(({ providers }) => providers.map(provider => provider.notReadyReason))";
+    assert_eq!(browser.value(reasons).await, json!(["unavailable", "deleted"]));
 }
 
 async fn add_reports(world: &World) -> ProviderAccess {

@@ -59,7 +59,9 @@ impl Bindings {
 
     /// Whether the page, backend and tools of a provider are available. One without an API has nothing to enable.
     pub(crate) fn admit(&self, provider: &Listing) -> bool {
-        let is_enabled = self.enabled.iter().any(|own| own.provider == provider.name && own.is_active());
+        // The binding of an unknown provider may refer to another export of its workspace.
+        let mut known = self.enabled.iter().filter(|own| !own.is_unknown);
+        let is_enabled = known.any(|own| own.provider == provider.name && own.is_active());
         is_enabled || provider.entry.spec.api_export.is_none()
     }
 

@@ -108,6 +108,8 @@ async fn a_user_finds_the_workspaces_that_can_be_read() {
     world.relay.fail_workspace("root:kedge:tenants:other", StatusCode::BAD_GATEWAY);
     let found = world.get("/api/workspaces", Some(&token("ada"))).await.json();
     assert_eq!(found, json!({ "items": [{ "org": "acme", "name": "shop" }], "complete": false }));
+    let named = world.get("/api/workspaces?organization=other", Some(&token("ada"))).await;
+    assert_eq!(named.code(), "control_plane_unavailable");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -7,9 +7,9 @@ use super::{CONCURRENCY, MEMORY, Right, Tenants, if_present};
 use crate::platform::TENANTS;
 use crate::recent::Recent;
 use counterpart::server::Caller;
-use counterpart_hub_protocol::is_unavailable;
 use counterpart_hub_protocol::kinds::Workspace;
 use counterpart_hub_protocol::token::Tenant;
+use counterpart_hub_protocol::{error_text, is_unavailable};
 use futures::{StreamExt, TryStreamExt, stream};
 use kube::ResourceExt;
 use kube::api::ListParams;
@@ -103,25 +103,26 @@ impl Directory {
         if shard.as_ref().is_some_and(|shard| self.silent_shards.get(shard).is_some()) {
             return Ok(None);
         }
-        match (request.await, shard) {
-            (Err(kube::Error::Service(_)), Some(shard)) => {
-                self.silent_shards.insert(shard, ());
-                Ok(None)
-            }
-            (Err(error), _) if is_unavailable(&error) => Ok(None),
-            (result, _) => result.map(Some),
+        let error = match request.await {
+            Err(error) if is_unavailable(&error) => error,
+            result => return result.map(Some),
+        };
+        tracing::warn!(error = error_text(&error), "the search for workspaces skips one that is unavailable");
+        if let (kube::Error::Service(_), Some(shard)) = (error, shard) {
+            self.silent_shards.insert(shard, ());
         }
+        Ok(None)
     }
 
     async fn read_all(&self, org: Option<&str>) -> Result<Arc<Workspaces>, kube::Error> {
-        let mut all = Workspaces::default();
-        let reads: Vec<_> = if let Some(org) = org {
-            vec![self.read_organization(org.to_owned(), None)]
-        } else {
-            let orgs = self.children(TENANTS).await?;
-            all.is_partial = orgs.is_partial;
-            orgs.ready.into_iter().map(|org| self.read_organization(org.name, org.shard)).collect()
-        };
+        if let Some(org) = org {
+            // Without this organization there is nothing to show, so the caller gets the failure and tries again.
+            let _permit = self.open_requests.acquire().await;
+            return self.read_organization(org).await.map(Arc::new);
+        }
+        let orgs = self.children(TENANTS).await?;
+        let mut all = Workspaces { is_partial: orgs.is_partial, ..Workspaces::default() };
+        let reads: Vec<_> = orgs.ready.into_iter().map(|org| self.read_if_available(org)).collect();
         let mut reads = stream::iter(reads).buffered(CONCURRENCY);
         while let Some(own) = reads.try_next().await? {
             all.tenants.extend(own.tenants);
@@ -136,12 +137,15 @@ impl Directory {
         Ok(Arc::new(all))
     }
 
-    async fn read_organization(&self, org: String, shard: Option<String>) -> Result<Workspaces, kube::Error> {
-        let path = format!("{TENANTS}:{org}");
-        let children = self.if_available(shard, Box::pin(self.children(&path))).await?;
-        let Children { ready, is_partial } = children.unwrap_or(Children { ready: Vec::new(), is_partial: true });
+    async fn read_if_available(&self, org: Child) -> Result<Workspaces, kube::Error> {
+        let found = self.if_available(org.shard, Box::pin(self.read_organization(&org.name))).await?;
+        Ok(found.unwrap_or_else(|| Workspaces { is_partial: true, ..Workspaces::default() }))
+    }
+
+    async fn read_organization(&self, org: &str) -> Result<Workspaces, kube::Error> {
+        let Children { ready, is_partial } = self.children(&format!("{TENANTS}:{org}")).await?;
         let shards = ready.iter().filter_map(|child| Some((child.cluster.clone(), child.shard.clone()?))).collect();
-        let tenant = |child: Child| Tenant { org: org.clone(), workspace: child.name, cluster: child.cluster };
+        let tenant = |child: Child| Tenant { org: org.to_owned(), workspace: child.name, cluster: child.cluster };
         Ok(Workspaces { tenants: ready.into_iter().map(tenant).collect(), is_partial, shards })
     }
 

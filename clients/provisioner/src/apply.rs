@@ -369,11 +369,18 @@ async fn apply_batch(
 
 /// The changes that must not be sent now that their settings are complete, with the reasons.
 async fn plan_again(provisioner: &Provisioner, mut changes: Vec<PlannedChange>) -> Vec<(PlannedChange, String)> {
-    let accepted: Vec<Effect> = changes.iter().map(|change| change.effect).collect();
+    let accepted = changes.clone();
     provisioner.plan(&mut changes).await;
-    let refusal = |(change, accepted): (PlannedChange, Effect)| {
-        let loss = "with the values of its references, the change may delete data; the next plan shows it";
-        let reason = change.objection.clone().or_else(|| (change.effect > accepted).then(|| loss.to_owned()))?;
+    let refusal = |(change, accepted): (PlannedChange, PlannedChange)| {
+        let reason = if let Some(objection) = &change.objection {
+            objection.clone()
+        } else if change.effect > accepted.effect {
+            "with the values of its references, the change may delete data; the next plan shows it".to_owned()
+        } else if change.creates_missing && !accepted.creates_missing {
+            "parts of it are gone, and would be created again without their data; the next plan shows it".to_owned()
+        } else {
+            return None;
+        };
         Some((change, reason))
     };
     changes.into_iter().zip(accepted).filter_map(refusal).collect()

@@ -4,7 +4,6 @@
 //! [`EFFECT`] of its plan. Without a statement the effect is unknown, and the words of the plan can only make that worse.
 
 use counterpart_clients::console::Risk;
-use provisioner::types::ResultSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -13,6 +12,9 @@ use crate::secrets::replace_quotations;
 
 /// The output of a plan that states its effect, and the preference with which a request asks for it.
 pub(crate) const EFFECT: &str = "x-effect";
+
+/// The value of [`EFFECT`] for a change that creates vanished parts of a resource again, and keeps the data of the others.
+const CREATES_MISSING: &str = "creates-missing";
 
 /// The beginnings of words that announce a loss. A false alarm only costs a question, so "is not deleted" counts too.
 const STEMS: &[&str] = &[
@@ -81,10 +83,9 @@ pub(crate) enum Updates {
 }
 
 impl Updates {
-    /// The statement in the result of a plan. A value that this version does not know is none.
-    pub(crate) fn stated_in(result: &ResultSchema) -> Self {
-        let outputs = result.outputs.as_ref().and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok());
-        outputs.and_then(|outputs: Value| Self::deserialize(outputs.get(EFFECT)?).ok()).unwrap_or_default()
+    /// The statement in the outputs of a plan. A value that this version does not know is none.
+    pub(crate) fn stated_in(outputs: &Value) -> Self {
+        if creates_missing(outputs) { Self::KeepData } else { Self::deserialize(&outputs[EFFECT]).unwrap_or_default() }
     }
 
     /// The effect of a change of this type. `stated` and `texts` are from the provisioner's plan.
@@ -101,6 +102,11 @@ impl Updates {
             _ => Effect::Unknown,
         }
     }
+}
+
+/// Whether the outputs of a plan state that parts of the resource have vanished. The catalogue cannot overrule that.
+pub(crate) fn creates_missing(outputs: &Value) -> bool {
+    outputs[EFFECT] == CREATES_MISSING
 }
 
 /// Quoted values and the `names` are the user's words, not the provisioner's.

@@ -17,6 +17,7 @@ use crate::state::{Progress, Record, Records};
 /// A change that `apply` would make.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[allow(clippy::struct_excessive_bools, reason = "they are independent")]
 pub struct PlannedChange {
     #[serde(flatten)]
     pub key: ResourceKey,
@@ -37,6 +38,9 @@ pub struct PlannedChange {
     pub effect: Effect,
     /// Whether a loss is stated or suspected. It is false for [`Effect::Unknown`], which may delete data too.
     pub deletes_data: bool,
+    /// Whether the provisioner states that parts of the resource have vanished, and are created again without their data.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub creates_missing: bool,
     /// What the effect needs from the operator, or the absence of a resource that has vanished.
     #[serde(skip)]
     pub(crate) agreement: Agreement,
@@ -213,6 +217,7 @@ impl PlannedChange {
             summary: String::new(),
             effect: if action == Action::Removed { Effect::MayDeleteData } else { Effect::KeepData },
             deletes_data: action == Action::Removed,
+            creates_missing: false,
             agreement: Agreement::Needless,
             hindrance: None,
             is_forced: false,
@@ -224,6 +229,11 @@ impl PlannedChange {
             uses: BTreeSet::new(),
             after: BTreeSet::new(),
         }
+    }
+
+    /// Whether the change creates again what has vanished: the resource, or parts of it.
+    pub(crate) fn replaces_vanished(&self) -> bool {
+        self.action != Action::Removed && (self.presence == Presence::Vanished || self.creates_missing)
     }
 
     /// Makes the effect at least this bad.

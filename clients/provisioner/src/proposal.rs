@@ -108,6 +108,9 @@ impl Proposal {
             names(&is_created_again).map(|names| {
                 format!("Resources are gone, or their provisioner uses another server now. Create {names} again, without any data?")
             }),
+            names(&|change| change.creates_missing).map(|names| {
+                format!("Parts of resources are gone, or out of reach. Create those of {names} again, without any data?")
+            }),
             names(&|change| change.effect == Effect::Unknown)
                 .map(|names| format!("A change whose effect is unknown may delete data. Change {names}?")),
             names(&|change| change.deletes_data && change.action != Action::Removed)
@@ -133,6 +136,8 @@ impl Proposal {
             names(&|change| change.presence == Presence::Unconfirmed)
                 .map(|names| format!("{names} cannot be inspected, and would be taken over if another state has created it")),
             names(&is_created_again).map(|names| format!("{names} will be created again, without any data")),
+            names(&|change| change.creates_missing)
+                .map(|names| format!("parts of {names} will be created again, without any data")),
             names(&|change| change.effect == Effect::Unknown).map(|names| {
                 format!("the change of {names} may delete data: its effect is unknown; if the updates of a type never do, set `updates: keep-data` in the catalogue")
             }),

@@ -7,6 +7,7 @@ use counterpart_clients::console::{Line, Progress, printable};
 use http::header::AUTHORIZATION;
 use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId};
+use serde_json::Value;
 
 use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, LONGEST_TEXT, Outcome, Polling, Response};
@@ -14,7 +15,7 @@ use crate::control_plane::Options;
 use crate::files::ResourceType;
 use crate::inspect::object;
 use crate::judge::judge;
-use crate::loss::Updates;
+use crate::loss::{Updates, creates_missing};
 use crate::plan::PlannedChange;
 use crate::resource::{Pair, ResourceKey, Settings};
 use crate::secrets::Secrets;
@@ -143,7 +144,11 @@ impl Provisioner {
         let description = own.map_or("", |result| result.description.as_str());
         let is_repeated = outcome.results.iter().any(|result| result.description.as_str() == outcome.description);
         let summary = if is_repeated { "" } else { &outcome.description };
-        let stated = own.map(Updates::stated_in).unwrap_or_default();
+        let outputs = own.and_then(|result| result.outputs.as_ref());
+        let outputs: Value =
+            outputs.and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok()).unwrap_or_default();
+        change.creates_missing = creates_missing(&outputs);
+        let stated = Updates::stated_in(&outputs);
         change.raise_effect(self.known.updates.effect(change, stated, [description, summary]));
         change.description = self.printable(description);
         change.summary = self.printable(summary);

@@ -25,25 +25,27 @@ impl Lifecycle {
                 return;
             }
         }
-        let is_missing = change.presence == Presence::Vanished && change.action != Action::Removed;
-        let Some(risk) = change.effect.risk().or(is_missing.then_some(Risk::Missing)) else { return };
         let is_protected = self.is_protected(change, knowledge.records.get(&change.key));
-        match (Safeguards { is_protected, unknown_effects: self.unknown_effects, flags }).judge(risk) {
-            Ok(agreement) => change.agreement = agreement,
-            Err(refusal @ Refusal(Risk::Loss)) => {
-                let remedy = "to delete its data, first apply it unchanged with `protected: false`";
-                change.objection = Some(format!("{refusal}; {remedy}"));
-            }
-            // The provisioner's objection comes first, since no flag overcomes it.
-            Err(_) if change.objection.is_some() => {}
-            Err(refusal @ Refusal(Risk::Missing)) => change.objection = Some(refusal.to_string()),
-            Err(refusal) => {
-                let remedy = if is_uninspected {
-                    "its inspection has failed, so first try again"
-                } else {
-                    "if no update of its type does, set `updates: keep-data` in the catalogue"
-                };
-                change.objection = Some(format!("{refusal}; {remedy}"));
+        let safeguards = Safeguards { is_protected, unknown_effects: self.unknown_effects, flags };
+        let risks = [change.effect.risk(), change.replaces_vanished().then_some(Risk::Missing)];
+        for risk in risks.into_iter().flatten() {
+            match safeguards.judge(risk) {
+                Ok(agreement) => change.agreement = change.agreement.max(agreement),
+                Err(refusal @ Refusal(Risk::Loss)) => {
+                    let remedy = "to delete its data, first apply it unchanged with `protected: false`";
+                    change.objection = Some(format!("{refusal}; {remedy}"));
+                }
+                // The provisioner's objection comes first, since no flag overcomes it.
+                Err(_) if change.objection.is_some() => {}
+                Err(refusal @ Refusal(Risk::Missing)) => change.objection = Some(refusal.to_string()),
+                Err(refusal) => {
+                    let remedy = if is_uninspected {
+                        "its inspection has failed, so first try again"
+                    } else {
+                        "if no update of its type does, set `updates: keep-data` in the catalogue"
+                    };
+                    change.objection = Some(format!("{refusal}; {remedy}"));
+                }
             }
         }
     }

@@ -120,6 +120,7 @@ fn headline(change: &PlannedChange) -> String {
     let loss = match change.effect {
         Effect::Unknown => ", which may delete data: its effect is unknown",
         _ if change.deletes_data && change.action != Action::Removed => ", which may delete its data",
+        _ if change.creates_missing => ", whose missing parts will be empty",
         _ => "",
     };
     format!("{verb} {}{reason}{loss}", full_name(&change.key, &change.known_as))

@@ -24,6 +24,9 @@ pub enum Effect {
     KeepsData,
     /// The control plane needs agreement, and refuses the change for a protected resource.
     MayDeleteData,
+    /// Parts that have vanished are created again without their data, and the others keep theirs. The control plane needs
+    /// agreement, and `--allow-missing` for a protected resource.
+    CreatesMissing,
 }
 
 impl Effect {
@@ -33,6 +36,7 @@ impl Effect {
             Self::Unknown => return Ok(None),
             Self::KeepsData => "keep-data",
             Self::MayDeleteData => "may-delete-data",
+            Self::CreatesMissing => "creates-missing",
         };
         to_object(&Map::from_iter([(EFFECT.to_owned(), value.into())])).map(Some)
     }

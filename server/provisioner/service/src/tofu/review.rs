@@ -33,7 +33,7 @@ impl<'p> Review<'p> {
             (format!("the data of {} is deleted; ", self.plan.losses().join(", ")), Effect::MayDeleteData)
         } else if !made_anew.is_empty() {
             // The data may only be out of reach, and the application would go on with an empty resource.
-            (format!("{} is lost, and is made anew without data; ", made_anew.join(", ")), Effect::Unknown)
+            (format!("{} is lost, and is made anew without data; ", made_anew.join(", ")), Effect::CreatesMissing)
         } else {
             (String::new(), Effect::KeepsData)
         };

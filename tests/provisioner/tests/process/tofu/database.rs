@@ -91,7 +91,13 @@ fn a_database_is_created_updated_protected_repaired_and_destroyed() {
 
     sql(&postgres, "DROP DATABASE shop WITH (FORCE)");
     expect(&scene, &["apply"], 2, "postgresql_database.this is lost");
-    sql(&postgres, "CREATE DATABASE shop OWNER shop");
+    scene.declare(&[protected(limited.clone())]);
+    let catalogue = scene.world.read("catalogue.yaml").replace(r#""kind":"#, r#""updates":"keep-data","kind":"#);
+    scene.world.write("catalogue.yaml", &catalogue);
+    expect(&scene, &["apply", "--yes", "--allow-unknown-effect"], 1, "it is protected, and was not found");
+    scene.declare(&[with_protection(shop(&limited), &json!(false))]);
+    expect(&scene, &["apply", "--allow-missing"], 0, "whose missing parts will be empty");
+    assert_ne!(column(&postgres, "oid"), "");
 
     assert_removal_leaves_nothing(&scene, &postgres);
     for file in ["provisioner.db", "provisioner.db-wal", "serve.log", ".counterpart/control.db"] {

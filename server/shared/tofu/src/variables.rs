@@ -56,8 +56,9 @@ pub(crate) fn check(declared: &[Variable], values: &Variables) -> Result<(), Err
     }
     for variable in declared {
         let message = match values.get(&variable.name) {
-            Some(value) => mismatch(&variable.schema, value),
-            None => variable.required.then(|| "the module requires a value".to_owned()),
+            // An empty value in YAML is null, which OpenTofu would pass on to the resources.
+            Some(value) if !value.is_null() => mismatch(&variable.schema, value),
+            _ => variable.required.then(|| "the module requires a value".to_owned()),
         };
         problems.extend(message.map(|message| Problem { variable: variable.name.clone(), message }));
     }

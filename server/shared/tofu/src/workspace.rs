@@ -324,6 +324,15 @@ impl Workspace {
     }
 }
 
+impl Drop for Workspace {
+    /// These files contain secrets, and no later workspace reads them.
+    fn drop(&mut self) {
+        for name in [VARIABLES, PLAN, OUTPUT] {
+            _ = self.folder.remove(name);
+        }
+    }
+}
+
 /// Sends the events of one run.
 struct Reporter<'a> {
     events: Option<&'a UnboundedSender<Event>>,

@@ -61,6 +61,8 @@ async fn wrong_settings_are_reported_by_variable() {
          variable `disk`: there is no attribute `tag`; variable `password`: expected a string; \
          variable `size`: the module requires a value"
     );
+    let empty = variables(json!({ "size": null, "disk": null, "password": SECRET }));
+    assert_eq!(workspace.check(&empty).await.unwrap_err().to_string(), "variable `size`: the module requires a value");
     let error = workspace.plan(&variables(json!({ "size": 0, "password": SECRET }))).await.unwrap_err();
     assert!(error.to_string().starts_with("variable `size`: The size must be positive."), "{error}");
 }

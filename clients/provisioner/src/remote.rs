@@ -16,7 +16,7 @@ use crate::files::ResourceType;
 use crate::inspect::object;
 use crate::judge::judge;
 use crate::loss::{Updates, creates_missing};
-use crate::plan::PlannedChange;
+use crate::plan::{Difference, PlannedChange};
 use crate::resource::{Pair, ResourceKey, Settings};
 use crate::secrets::Secrets;
 
@@ -147,11 +147,24 @@ impl Provisioner {
         let outputs = own.and_then(|result| result.outputs.as_ref());
         let outputs: Value =
             outputs.and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok()).unwrap_or_default();
+        self.hide_sensitive(change, &outputs);
         change.creates_missing = creates_missing(&outputs);
         let stated = Updates::stated_in(&outputs);
         change.raise_effect(self.known.updates.effect(change, stated, [description, summary]));
         change.description = self.printable(description);
         change.summary = self.printable(summary);
+    }
+
+    /// The output `x-sensitive` of a plan lists settings that are secrets, whatever the catalogue specifies.
+    fn hide_sensitive(&self, change: &mut PlannedChange, outputs: &Value) {
+        let Some(names) = outputs["x-sensitive"].as_array() else { return };
+        for Difference { setting, from, to, drifted_from } in &mut change.differences {
+            if names.iter().any(|name| name.as_str() == Some(setting.as_str())) {
+                for value in [from, to, drifted_from].into_iter().flatten() {
+                    *value = self.secrets.seal_value(value);
+                }
+            }
+        }
     }
 
     fn printable(&self, text: &str) -> String {

@@ -11,7 +11,7 @@ use crate::effect::Effect;
 use crate::resource_type::{
     ResourceType, Step, Success, Work, applied, check_resolved, inspected, planned_removal, planned_with_placeholders,
 };
-use crate::settings::read_settings;
+use crate::settings::{read_settings, to_object};
 use crate::target::Target;
 
 /// Like [`Resource`](crate::Resource), for a type that a program reads from its configuration.
@@ -35,6 +35,11 @@ pub trait DynamicResource: Send + Sync + 'static {
         action: Action,
         settings: Map<String, Value>,
     ) -> impl Future<Output = Result<Planned, Failure>> + Send;
+
+    /// The names of the settings whose values a plan must not show, even if the catalogue does not mark them.
+    fn sensitive_settings(&self) -> impl Future<Output = Result<Vec<String>, Failure>> + Send {
+        std::future::ready(Ok(Vec::new()))
+    }
 
     /// Tells users what [`remove`](Self::remove) would delete; `None` if there is nothing. Must not change the resource.
     fn plan_removal(&self, target: &Target) -> impl Future<Output = Result<Option<String>, Failure>> + Send;
@@ -92,11 +97,25 @@ pub(crate) struct Dynamic<D>(pub(crate) D);
 impl<D: DynamicResource> Dynamic<D> {
     async fn plan(&self, change: &Change, target: &Target) -> Result<Success, Failure> {
         if !change.unresolved_fields.is_empty() {
-            return planned_with_placeholders(change, target, Effect::Unknown);
+            return self.name_sensitive(planned_with_placeholders(change, target, Effect::Unknown)?).await;
         }
         let Some(settings) = &change.spec else { return planned_removal(target, self.0.plan_removal(target).await?) };
         let Planned { text, effect } = self.0.plan(target, change.action, read_settings(settings)?).await?;
-        Success::planned(target, &text, effect)
+        self.name_sensitive(Success::planned(target, &text, effect)?).await
+    }
+
+    /// Like the effect, the output `x-sensitive` only reaches a control plane that has asked for effects.
+    async fn name_sensitive(&self, mut planned: Success) -> Result<Success, Failure> {
+        let names = self.0.sensitive_settings().await?;
+        if !names.is_empty() {
+            let mut outputs: Map<String, Value> = match &planned.outputs {
+                Some(outputs) => read_settings(outputs)?,
+                None => Map::new(),
+            };
+            outputs.insert("x-sensitive".to_owned(), names.into());
+            planned.outputs = Some(to_object(&outputs)?);
+        }
+        Ok(planned)
     }
 
     async fn apply(&self, change: &Change, target: &Target) -> Result<Success, Failure> {

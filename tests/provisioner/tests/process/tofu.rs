@@ -26,6 +26,25 @@ fn settings_are_variables_and_secrets_stay_secret() {
     assert_eq!(scene.world.read(&file), "hunter3");
     let asked = json!({ "note": "other", "key": "other", "name": "other" });
     assert_eq!(scene.inspect(&asked)["spec"], json!({ "note": settings["note"] }));
+
+    // Only the module marks `key` as sensitive.
+    let settings = json!({ "note": "visible", "key": "hunter4" });
+    scene.declare(&[json!({ "id": "two", "kind": "managed-resource", "type": "module", "settings": settings })]);
+    let (code, text) = scene.control(&["plan"]);
+    assert!(code == 0 && text.contains("visible") && !text.contains("hunter4"), "{text}");
+    for file in std::fs::read_dir(scene.world.file("module-states/module/plans")).unwrap().map(Result::unwrap) {
+        let content = std::fs::read(file.path()).unwrap_or_default();
+        let is_archive = content.starts_with(b"PK");
+        assert!(!is_archive && !String::from_utf8_lossy(&content).contains("hunter4"), "{file:?}");
+    }
+
+    let wrong = scene.world.read("provisioner.toml").replace("'name'", "'nme'").replace('{', "{ note = []");
+    scene.world.write("provisioner.toml", &wrong);
+    // Without the check, the missing file would end the program with another message.
+    let refused = scene.serve().env("COUNTERPART_PROVISIONER_TOKEN_FILE", "nowhere").output().unwrap();
+    let errors = String::from_utf8_lossy(&refused.stderr);
+    assert_contains(&errors, "variable `nme`: the module has no such variable");
+    assert_contains(&errors, "variable `note`: expected a string");
 }
 
 #[test]

@@ -69,7 +69,13 @@ impl ModuleFlags {
                 secrets: secrets.clone(),
             })
         };
-        Ok(declarations.into_iter().map(open).collect::<Result<Vec<_>, Failure>>()?)
+        let modules = declarations.into_iter().map(open).collect::<Result<Vec<_>, Failure>>()?;
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let mut check = SettingsCheck::default();
+        for module in &modules {
+            check.take(runtime.block_on(module.check_declaration()));
+        }
+        Ok(check.finish(Some(modules))?)
     }
 
     fn declarations(&self, surroundings: &Surroundings<'_>, check: &mut SettingsCheck) -> Vec<Declaration> {

@@ -70,9 +70,15 @@ impl Declaration {
             let fixed = fixed.join("`, `");
             return Err(Failure::new(format!("the provisioner sets `{fixed}` itself; remove that from the settings")));
         }
-        settings.extend(self.variables.clone());
-        settings.extend(self.name_variable.clone().map(|name| (name, Value::from(target.safe_name()))));
+        settings.extend(self.fixed(&target.safe_name()));
         Ok(settings)
+    }
+
+    /// The operator's values for the resource with this unique name.
+    pub(super) fn fixed(&self, unique_name: &str) -> Variables {
+        let mut fixed = self.variables.clone();
+        fixed.extend(self.name_variable.clone().map(|name| (name, Value::from(unique_name))));
+        fixed
     }
 }
 

@@ -9,10 +9,11 @@ mod record;
 mod review;
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{DynamicResource, Failure, Inspected, Kind, Planned, Target};
-use counterpart_tofu::{Event, Outputs, Tofu, Variables, Workspace};
+use counterpart_tofu::{Error, Event, Outputs, Tofu, Variables, Workspace};
 use serde_json::{Map, Value};
 
 pub(crate) use self::declaration::Declaration;
@@ -53,6 +54,14 @@ impl DynamicResource for Module {
         record.show(&variables, review.risks());
         record.write(&instance).await?;
         Ok(review.planned())
+    }
+
+    async fn sensitive_settings(&self) -> Result<Vec<String>, Failure> {
+        self.instances.check_folder().await?;
+        let mut workspace = self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let declared = workspace.variables().await?.into_iter();
+        let sensitive = declared.filter(|variable| variable.sensitive && !self.declaration.fixes(&variable.name));
+        Ok(sensitive.map(|variable| variable.name).collect())
     }
 
     async fn plan_removal(&self, target: &Target) -> Result<Option<String>, Failure> {
@@ -124,6 +133,19 @@ impl DynamicResource for Module {
 }
 
 impl Module {
+    /// Compares the operator's values with the module's variables, which needs no network.
+    ///
+    /// Any other failure is left to the plans, so that one broken or busy module does not stop the other types.
+    pub(crate) async fn check_declaration(&self) -> Result<(), String> {
+        let Declaration { name, folder, .. } = &self.declaration;
+        let tofu = self.tofu.clone().wait_for_lock(Duration::ZERO);
+        let Ok(mut workspace) = tofu.open(folder, &self.instances.scratch()).await else { return Ok(()) };
+        let fixed = self.declaration.fixed("name");
+        let Err(Error::Settings(mut problems)) = workspace.check(&fixed).await else { return Ok(()) };
+        problems.retain(|problem| fixed.contains_key(&problem.variable));
+        if problems.is_empty() { Ok(()) } else { Err(format!("--module `{name}`: {}", Error::Settings(problems))) }
+    }
+
     /// Locks the resource until the workspace is dropped, and reports the progress of OpenTofu.
     async fn open(&self, instance: &Instance, target: &Target) -> Result<Workspace, Failure> {
         let mut workspace = self.tofu.open(&self.declaration.folder, &instance.workspace()).await?;

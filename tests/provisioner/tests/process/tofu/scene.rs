@@ -66,17 +66,21 @@ impl Scene {
     /// Kills the provisioner, and starts another.
     pub(super) fn restart(&mut self) {
         self.provisioner = None;
-        let mut command = Command::new(provisioner());
-        // With `--slow`, every change set is an operation, however fast the machine is.
-        command.args(["serve", "--listen=127.0.0.1:0", "--config=provisioner.toml", "--slow"]);
-        command.envs(self.tofu.environment.clone()).current_dir(self.world.file(""));
-        self.provisioner = Some(Provisioner::start(&mut command, &self.world.file("serve.log")));
+        self.provisioner = Some(Provisioner::start(&mut self.serve(), &self.world.file("serve.log")));
         let entry = json!({
             "kind": "managed-resource", "type": "module", "provisioner": format!("http://{}", self.address()),
             "settings": { "type": "object" },
             "outputs": { "type": "object", "properties": { "password": { "type": "string", "x-sensitive": true } } },
         });
         self.world.write("catalogue.yaml", &json!({ "types": [entry] }).to_string());
+    }
+
+    pub(super) fn serve(&self) -> Command {
+        let mut command = Command::new(provisioner());
+        // With `--slow`, every change set is an operation, however fast the machine is.
+        command.args(["serve", "--listen=127.0.0.1:0", "--config=provisioner.toml", "--slow"]);
+        command.envs(self.tofu.environment.clone()).current_dir(self.world.file(""));
+        command
     }
 
     pub(super) fn address(&self) -> String {

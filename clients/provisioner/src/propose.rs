@@ -277,7 +277,8 @@ impl Gaps {
             }
         }
         let note = |((pair, reason), count): ((&Pair, &str), usize)| {
-            format!("{pair}: the state of {count} resources is unknown, so the plan relies on the record: {reason}")
+            let noun = if count == 1 { "resource" } else { "resources" };
+            format!("{pair}: the state of {count} {noun} is unknown, so the plan relies on the record: {reason}")
         };
         Self { notes: reasons.into_iter().map(note).collect(), unknown, unchecked }
     }

@@ -96,7 +96,11 @@ async fn drift(control: &ControlPlane, scope: &Scope, output: Output) -> Result<
 }
 
 fn fail_if_unknown(count: usize) -> Result<(), Failure> {
-    if count == 0 { Ok(()) } else { Err(Failure::work(format!("the state of {count} resources is unknown"))) }
+    if count == 0 {
+        Ok(())
+    } else {
+        Err(Failure::work(format!("the state of {} is unknown", text::counted(count, "resource"))))
+    }
 }
 
 fn failure(error: ControlError) -> Failure {

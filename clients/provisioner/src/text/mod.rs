@@ -8,7 +8,9 @@ pub(crate) use self::plan::{plan, renames};
 use std::collections::BTreeMap;
 use std::time::SystemTime;
 
-use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
+use control_plane::{
+    ChangeOutcome, DAMAGE, Inspected, Inspection, PlannedChange, Progress, Protection, Record, ResourceKey,
+};
 use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Author, Entry, EntryId, Version};
 use serde::{Serialize, Serializer};
@@ -23,16 +25,27 @@ pub(crate) struct History {
 /// The earlier states.
 pub(crate) struct Versions(pub(crate) Vec<Version>);
 
-pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
-    if outcomes.is_empty() { String::new() } else { format!("left by an earlier run:\n{}\n", self::outcomes(outcomes)) }
+/// Such as `1 resource` and `2 resources`.
+pub(crate) fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
+pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
+    if outcomes.is_empty() {
+        String::new()
+    } else {
+        format!("left by an earlier run:\n{}\n", self::outcomes(outcomes, &[]))
+    }
+}
+
+/// A change that was not possible in the plan was never sent, so it is not called a failure.
+pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>, planned: &[PlannedChange]) -> String {
+    let is_refused = |key: &ResourceKey| planned.iter().any(|change| change.key == *key && change.objection.is_some());
     let line = |(key, outcome): (&ResourceKey, &ChangeOutcome)| match outcome {
         ChangeOutcome::Succeeded => format!("{key}: succeeded\n"),
         ChangeOutcome::Unchanged => format!("{key}: no change was necessary\n"),
-        ChangeOutcome::Failed(reason) => format!("{key}: failed: {reason}\n"),
-        ChangeOutcome::Blocked(reason) => format!("{key}: not changed: {reason}\n"),
+        ChangeOutcome::Failed(reason) if !is_refused(key) => format!("{key}: failed: {reason}\n"),
+        ChangeOutcome::Failed(reason) | ChangeOutcome::Blocked(reason) => format!("{key}: not changed: {reason}\n"),
     };
     outcomes.iter().map(line).collect()
 }
@@ -63,11 +76,12 @@ pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
     }
     text.push_str(&format!("{drifted} of {} resources have drifted", inspected.len() - unknown));
     let others = [
-        (unknown, "more are unknown"),
-        (unfinished, "have an unfinished change"),
-        (tools, "tools cannot be inspected"),
+        (unknown, "more is unknown", "more are unknown"),
+        (unfinished, "has an unfinished change", "have an unfinished change"),
+        (tools, "tool cannot be inspected", "tools cannot be inspected"),
     ];
-    for (count, what) in others.into_iter().filter(|(count, _)| *count > 0) {
+    for (count, one, many) in others.into_iter().filter(|(count, ..)| *count > 0) {
+        let what = if count == 1 { one } else { many };
         text.push_str(&format!("; {count} {what}"));
     }
     text + "\n"
@@ -89,7 +103,7 @@ pub(crate) fn status(records: &[Record]) -> String {
             text.push_str(&format!("    {}: {}\n", values::name(name), printable(&output.to_string(), usize::MAX)));
         }
     }
-    text + &format!("{} resources\n", records.len())
+    text + &format!("{}\n", counted(records.len(), "resource"))
 }
 
 fn full_name(key: &ResourceKey, known_as: &ResourceKey) -> String {
@@ -131,7 +145,7 @@ pub(crate) fn versions(versions: &Versions) -> String {
     for Version { number, kept_at, action } in &versions.0 {
         text.push_str(&format!("{number}: the state before `{action}` of {}\n", time(*kept_at)));
     }
-    text + &format!("{} earlier states\n", versions.0.len())
+    text + &format!("{}\n", counted(versions.0.len(), "earlier state"))
 }
 
 impl Serialize for Versions {

@@ -171,7 +171,7 @@ async fn plan_again(
 
 fn digest_without_credentials(settings: &Json, references: &[String]) -> Vec<u8> {
     let mut settings = settings.clone();
-    for path in references.iter().filter(|path| is_secret_name(path)) {
+    for path in references.iter().filter(|path| is_credential(path)) {
         if let Some(credential) = settings.pointer_mut(path) {
             *credential = Json::Null;
         }
@@ -179,6 +179,22 @@ fn digest_without_credentials(settings: &Json, references: &[String]) -> Vec<u8>
     digest(&settings)
 }
 
+/// Only the setting's own name counts: `/databases/tokens/host` names a server.
+fn is_credential(path: &str) -> bool {
+    path.rsplit('/').find(|part| part.parse::<usize>().is_err()).is_some_and(is_secret_name)
+}
+
 fn digest(settings: &Json) -> Vec<u8> {
     Sha256::digest(settings.to_string()).to_vec()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_credential;
+
+    #[test]
+    fn the_name_of_a_parent_makes_no_credential() {
+        assert!(is_credential("/variables/admin_password") && is_credential("/tokens/0"));
+        assert!(!is_credential("/databases/tokens/host") && !is_credential("/credentials/account"));
+    }
 }

@@ -17,7 +17,7 @@ use crate::state::{Progress, Record, Records};
 /// A change that `apply` would make.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[allow(clippy::struct_excessive_bools, reason = "they are independent")]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub struct PlannedChange {
     #[serde(flatten)]
     pub key: ResourceKey,

@@ -1,7 +1,7 @@
 //! Opening databases: new, foreign and unsuitable ones.
 
 use crate::server::{PASSWORD, TestDatabase, USER, VERIFIER, patient};
-use counterpart_store::{Address, Postgres};
+use counterpart_store::{Address, Postgres, RelationshipLog};
 use tokio::task::JoinSet;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -58,4 +58,13 @@ async fn unsuitable_databases_are_refused_with_a_reason() {
     server.query(&server.url(), &create).unwrap();
     assert!(refusal(server.tls_url_for(USER, PASSWORD, "latin")).await.contains("ENCODING 'UTF8'"));
     assert!(refusal(server.tls_url_for(USER, "hunter2", "latin")).await.contains("password authentication failed"));
+}
+
+#[tokio::test]
+async fn a_database_of_an_earlier_release_has_no_announcements() {
+    let Some(database) = TestDatabase::create() else { return };
+    database.open().await.close().await;
+    database.query("DROP TABLE announcements; DELETE FROM migration WHERE version > 1").unwrap();
+    let reader = Postgres::open_existing(patient(database.address())).await.expect("open");
+    assert!(!reader.is_announced("a").await.expect("read"));
 }

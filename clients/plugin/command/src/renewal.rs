@@ -113,7 +113,7 @@ pub(crate) fn origin(environment: &Environment, application: &Application) -> Op
     }
     let application = Some(application.clone());
     let settings = settings.to_string();
-    Some(Origin { settings, references, digest, digest_without_credentials, application, ..Origin::default() })
+    Some(Origin { settings, references, digest, application, digest_without_credentials, ..Origin::default() })
 }
 
 /// The applied settings. Returns nothing if the file no longer has a value for one of their references.

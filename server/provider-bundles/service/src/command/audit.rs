@@ -66,16 +66,16 @@ pub(super) fn run(command: Command) -> CommandResult {
 }
 
 async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Unsound> {
-    let archived = archive_file::verify_all(archives)?;
+    let extent = archive_file::verify_all(archives)?;
     let store = Database::open_to_read(location).await.map_err(Failure::from)?;
     let head = verified_head(&store).await?;
     let anchor = store.audit_anchor().await.map_err(Failure::from)?;
-    if let Some(Extent { end, .. }) = archived.filter(|archived| archived.end != anchor) {
+    if let Some(Extent { end, .. }) = extent.filter(|extent| extent.end != anchor) {
         let reason = format!("the database does not continue the last archive, but {}", format_head(&anchor));
         return Err(Unsound::Broken { sequence: end.sequence.saturating_add(1), reason });
     }
-    let archived = if anchor.sequence == 0 { String::new() } else { format!("\narchived: {}", format_head(&anchor)) };
-    Ok(format_head(&head) + &archived)
+    let beginning = if anchor.sequence == 0 { String::new() } else { format!("\narchived: {}", format_head(&anchor)) };
+    Ok(format_head(&head) + &beginning)
 }
 
 pub(super) async fn verified_head(store: &Database) -> Result<AuditHead, Unsound> {

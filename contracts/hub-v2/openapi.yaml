@@ -766,7 +766,7 @@ components:
       required: [items, complete]
       properties:
         items: { type: array, items: { $ref: '#/components/schemas/Workspace' } }
-        complete: { description: 'False if the platform has too many workspaces to ask about all; name an organization then.', type: boolean }
+        complete: { description: 'False if some workspaces are unavailable, or if there are too many to ask about all; name an organization then.', type: boolean }
     Workspace:
       description: A workspace that the caller may enter.
       type: object

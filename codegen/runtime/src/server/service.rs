@@ -266,7 +266,7 @@ impl Service {
             plan: target.plan.clone(),
             captures: target.captures,
             request_id: request_id::of(&parts.headers, inner.options.accepts_request_ids),
-            deadline: inner.options.deadline.map(|duration| Instant::now() + duration),
+            deadline: inner.options.deadline.and_then(|duration| Instant::now().checked_add(duration)),
             checks_responses: inner.options.checks_responses,
             mode: inner.mode,
             body_watch: OnceLock::new(),

@@ -280,6 +280,13 @@ fn a_deadline() {
 }
 
 #[test]
+fn a_deadline_beyond_the_range_of_the_clock_is_none() {
+    let mut options = Options::default();
+    options.deadline = Some(Duration::MAX);
+    code(&Shop::default().service().with_options(options), "POST /v1/fail/not", "204");
+}
+
+#[test]
 fn responses_are_checked() {
     for (checks_responses, expected) in [(true, "500 internal"), (false, "200")] {
         let mut options = Options::default();

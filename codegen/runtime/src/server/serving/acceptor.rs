@@ -4,6 +4,7 @@ use super::Boxed;
 use super::connection::Connection;
 use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
+use super::reply::{Reply, Unreported};
 use crate::server::budget::Budget;
 use axum::body::Body;
 use axum::extract::ConnectInfo;
@@ -29,7 +30,8 @@ pub struct Overloaded;
 /// Only the loop of [`serve`](super::serve), for programs with their own signals, log and pages.
 ///
 /// `respond` has to refuse requests with the extension [`Overloaded`]. If there is no room for its response to a `GET`, it
-/// is called again with that extension, for the same target. The limits are not fitted to the limit on open files.
+/// is called again with that extension, for the same target, and with the `X-Request-Id` of that response. The limits are
+/// not fitted to the limit on open files.
 ///
 /// The future completes after `shutdown`, when all requests have ended. If it is dropped, they end at once.
 pub async fn serve_connections<R, F>(
@@ -43,7 +45,7 @@ pub async fn serve_connections<R, F>(
 {
     let respond = move |mut request: Request<Body>, peer: SocketAddr| {
         request.extensions_mut().insert(ConnectInfo(peer));
-        respond(request)
+        Unreported::new(respond(request))
     };
     accept_until(listener, limits, HeaderLimit::ACCEPTED, respond, shutdown).await;
 }
@@ -56,14 +58,14 @@ pub(super) async fn accept_until<R, F>(
     shutdown: impl Future<Output = ()>,
 ) where
     R: Fn(Request<Body>, SocketAddr) -> F + Clone + Send + 'static,
-    F: Future<Output = Response<Body>> + Send + 'static,
+    F: Future<Output = Reply> + Send + 'static,
 {
     let spare = Mutex::new(respond.clone());
     let server = Arc::new(Shared {
         limits,
         header_limit,
         budget: Arc::new(Budget::new(limits.buffered_bytes)),
-        respond: Box::new(move |request: Request<Body>, peer: SocketAddr| -> Boxed<Response<Body>> {
+        respond: Box::new(move |request: Request<Body>, peer: SocketAddr| -> Boxed<Reply> {
             let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
             Box::pin(respond(request, peer))
         }),
@@ -99,7 +101,7 @@ pub(super) async fn accept_until<R, F>(
     }
 }
 
-type Respond = dyn Fn(Request<Body>, SocketAddr) -> Boxed<Response<Body>> + Send + Sync;
+type Respond = dyn Fn(Request<Body>, SocketAddr) -> Boxed<Reply> + Send + Sync;
 
 /// The state that all connections of a server share.
 pub(super) struct Shared {

@@ -7,14 +7,16 @@ use super::acceptor::{Phase, Seat, Shared, Shutdown};
 use super::head::{self, HeaderLimit};
 use super::outbox::{Outbox, Sending, StreamExecutor};
 use super::refusal::{self, Refused};
+use super::reply::Reply;
 use super::rerun::rerun_when_woken;
 use super::socket::{Socket, SocketState};
 use super::standstill::Standstill;
 use super::work::{Summary, Work};
 use crate::server::ServiceError;
 use crate::server::budget::{ALLOWANCE, Account, Share};
+use crate::server::request_id::{self, RequestId};
 use axum::body::Body;
-use http::{Method, Request, Response, Uri};
+use http::{Method, Request, Uri};
 use http_body::Body as _;
 use hyper::body::Incoming;
 use hyper::service::service_fn;
@@ -96,7 +98,7 @@ impl Connection {
     pub(super) async fn serve<R, F>(self: Arc<Self>, stream: TcpStream, respond: R)
     where
         R: Fn(Request<Body>, SocketAddr) -> F + Send + 'static,
-        F: Future<Output = Response<Body>> + Send + 'static,
+        F: Future<Output = Reply> + Send + 'static,
     {
         let socket = TokioIo::new(Socket::new(stream, self.socket.clone(), self.server.limits.send_timeout));
         let this = self.clone();
@@ -134,14 +136,17 @@ impl Connection {
     fn start<R, F>(self: &Arc<Self>, request: Request<Incoming>, respond: &R) -> Work
     where
         R: Fn(Request<Body>, SocketAddr) -> F,
-        F: Future<Output = Response<Body>> + Send + 'static,
+        F: Future<Output = Reply> + Send + 'static,
     {
         let open = OpenRequest::new(self.clone());
         let mut request = request.map(Body::new);
         let mut summary = Summary::of(&request);
         let head = match head::inspect(&request) {
             Ok(head) => head,
-            Err(fault) => return Work::new(Box::pin(std::future::ready(fault.response())), open, summary),
+            Err(fault) => {
+                let reply = Reply::unreported(fault.response());
+                return Work::new(Box::pin(std::future::ready(reply)), open, summary);
+            }
         };
         let mut has_room = true;
         if summary.is_multiplexed() {
@@ -168,9 +173,12 @@ impl Connection {
     }
 
     /// Asks the application how it refuses a `GET` during overload.
-    pub(super) fn refuse(&self, target: Uri) -> Boxed<Response<Body>> {
+    pub(super) fn refuse(&self, target: Uri, id: RequestId) -> Boxed<Reply> {
         let mut request = Request::new(Body::empty());
         *request.uri_mut() = target;
+        request.headers_mut().insert(request_id::NAME, id.to_header());
+        // A service may ignore the header field, which it takes for the caller's.
+        request.extensions_mut().insert(id);
         refusal::mark_overloaded(&mut request);
         (self.server.respond)(request, self.peer)
     }

@@ -12,6 +12,7 @@ mod metrics;
 mod open_files;
 mod outbox;
 mod refusal;
+mod reply;
 mod rerun;
 mod response_body;
 mod signals;

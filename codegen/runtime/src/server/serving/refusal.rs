@@ -3,7 +3,8 @@
 use super::acceptor::Overloaded;
 use crate::Writer;
 use crate::server::rejection::Rejection;
-use crate::server::{Service, ServiceError, request_id, response_text};
+use crate::server::request_id::{self, RequestId};
+use crate::server::{Service, ServiceError, response_text};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use http::header::{CONNECTION, CONTENT_TYPE, RETRY_AFTER};
@@ -31,6 +32,9 @@ pub(super) fn refuse(request: &Request<Body>, contract: Option<&Service>) -> Opt
         Some(service) => service.refuse(error, request, detail),
         None => plain_problem(status, detail),
     };
+    if let Some(id) = request.extensions().get::<RequestId>() {
+        response.headers_mut().insert(request_id::NAME, id.to_header());
+    }
     response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
     if is_overload {
         response.headers_mut().entry(RETRY_AFTER).or_insert(HeaderValue::from_static("1"));
@@ -54,7 +58,8 @@ pub(super) fn plain_problem(status: StatusCode, detail: &str) -> Response<Body> 
 impl Service {
     /// Like [`error_response`](Self::error_response), with the id of the request.
     fn refuse(&self, error: ServiceError, request: &Request<Body>, detail: &str) -> Response<Body> {
-        let id = request_id::of(request.headers(), self.options().accepts_request_ids);
+        let known = request.extensions().get::<RequestId>().cloned();
+        let id = known.unwrap_or_else(|| request_id::of(request.headers(), self.options().accepts_request_ids));
         let context = self.inner.error_context(None, request.uri().path(), id.as_str());
         let mut response = context.response(Rejection::service(error, detail));
         response.headers_mut().entry(request_id::NAME).or_insert_with(|| id.to_header());

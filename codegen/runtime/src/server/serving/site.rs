@@ -1,8 +1,8 @@
 //! The application with the optional pages around it.
 
-use super::log::{LoggedResponse, log_lazily};
 use super::metrics::RequestMetrics;
 use super::refusal::refuse;
+use super::reply::{Reply, Report};
 use super::viewer::DocsPage;
 use crate::server::shortcut::{App, AppFuture};
 use crate::server::{Operation, Service};
@@ -28,12 +28,8 @@ pub(super) struct Docs {
 
 impl Site {
     // An `async fn` would keep the request in its future, which is copied to the heap.
-    pub(super) fn respond(
-        self: Arc<Self>,
-        request: Request<Body>,
-        peer: SocketAddr,
-    ) -> impl Future<Output = Response<Body>> {
-        let (since, method) = (Instant::now(), request.method().clone());
+    pub(super) fn respond(self: Arc<Self>, request: Request<Body>, peer: SocketAddr) -> impl Future<Output = Reply> {
+        let since = Instant::now();
         let (page, pending) = match refuse(&request, self.contract.as_ref()) {
             Some(refusal) => (None, AppFuture::ready(refusal)),
             None => (self.find_page(&request), self.app.call(request, peer)),
@@ -45,15 +41,7 @@ impl Site {
             if let Some(page) = page.and_then(|page| self.replace_unknown(&response, page)) {
                 response = page;
             }
-            match &self.metrics {
-                None => log_lazily(&method, &response, operation, || since.elapsed()),
-                Some(metrics) => {
-                    let duration = since.elapsed();
-                    log_lazily(&method, &response, operation, || duration);
-                    metrics.count(LoggedResponse::of(&response, operation), duration);
-                }
-            }
-            response
+            Reply { response, report: Some(Report { site: self, since, operation }) }
         }
     }
 

@@ -4,8 +4,10 @@ use super::Boxed;
 use super::acceptor::Phase;
 use super::connection::OpenRequest;
 use super::log::loggable_method;
+use super::reply::Reply;
 use super::response_body::ResponseBody;
 use crate::server::budget::Share;
+use crate::server::request_id;
 use axum::body::Body;
 use http::header::CONNECTION;
 use http::{HeaderValue, Method, Request, Response, Uri, Version};
@@ -46,13 +48,29 @@ pub(super) struct Work {
 }
 
 struct Running {
-    response: Boxed<Response<Body>>,
+    reply: Boxed<Reply>,
     request: OpenRequest,
 }
 
+impl Running {
+    /// Replaces a response for which there is no room. The request keeps its id, its operation and its start.
+    #[cold]
+    fn refusal(replaced: Reply, target: Uri, request: OpenRequest) -> Self {
+        let Reply { response, report } = replaced;
+        let id = request_id::of(response.headers(), true);
+        tracing::warn!(
+            request_id = id.as_str(),
+            "the limit of buffered bytes is reached; a response is replaced with a refusal"
+        );
+        let report = report.map(|report| report.with_operation_of(&response));
+        let refusal = request.refuse(target, id);
+        Self { reply: Box::pin(async move { Reply { response: refusal.await.response, report } }), request }
+    }
+}
+
 impl Work {
-    pub(super) fn new(response: Boxed<Response<Body>>, request: OpenRequest, summary: Summary) -> Self {
-        Self { running: Some(Running { response, request }), summary }
+    pub(super) fn new(reply: Boxed<Reply>, request: OpenRequest, summary: Summary) -> Self {
+        Self { running: Some(Running { reply, request }), summary }
     }
 
     fn prepare(&self, mut response: Response<Body>, request: OpenRequest) -> Response<ResponseBody> {
@@ -80,18 +98,20 @@ impl Future for Work {
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         // It is taken out, so that it is not continued after a panic.
         while let Some(mut running) = self.running.take() {
-            let Poll::Ready(response) = running.response.as_mut().poll(context) else {
+            let Poll::Ready(reply) = running.reply.as_mut().poll(context) else {
                 self.running = Some(running);
                 break;
             };
             self.summary.head = None;
             let request = running.request;
-            let has_room = || ResponseBody::has_room(response.body(), &request);
+            let has_room = || ResponseBody::has_room(reply.response.body(), &request);
             let Some(target) = self.summary.refusable_target.take().filter(|_| !has_room()) else {
-                return Poll::Ready(Ok(self.prepare(response, request)));
+                if let Some(report) = &reply.report {
+                    report.write(&self.summary.method, &reply.response);
+                }
+                return Poll::Ready(Ok(self.prepare(reply.response, request)));
             };
-            tracing::warn!("the limit of buffered bytes is reached; a response is replaced with a refusal");
-            self.running = Some(Running { response: request.refuse(target), request });
+            self.running = Some(Running::refusal(reply, target, request));
         }
         Poll::Pending
     }
@@ -99,7 +119,7 @@ impl Future for Work {
 
 impl Drop for Work {
     fn drop(&mut self) {
-        let Some(Running { response, request }) = self.running.take() else { return };
+        let Some(Running { reply, request }) = self.running.take() else { return };
         let Ok(runtime) = Handle::try_current() else { return };
         let method = loggable_method(&self.summary.method);
         if self.summary.method.is_safe() {
@@ -107,12 +127,16 @@ impl Drop for Work {
             return;
         }
         tracing::info!(method, "the connection has ended; the request runs to its end");
-        let head = self.summary.head.take();
+        let (head, method) = (self.summary.head.take(), self.summary.method.clone());
         runtime.spawn(async move {
             tokio::select! {
                 biased;
                 () = request.shutdown.reached(Phase::Stopped) => tracing::warn!("the shutdown has cancelled a request"),
-                _ = response => {}
+                reply = reply => {
+                    if let Some(report) = &reply.report {
+                        report.write(&method, &reply.response);
+                    }
+                }
             }
             drop((head, request));
         });

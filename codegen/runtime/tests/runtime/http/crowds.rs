@@ -1,12 +1,15 @@
 //! Many callers that stall: the budget of memory, and the limit on open files.
 
+use super::harness::logged;
 use super::serving::{NEVER, Running, feed, hold_clock, http_2, rest, send, soon};
 use super::shop::Shop;
 use super::surface::SURFACE;
 use axum::Router;
 use axum::body::{Body, Bytes};
+use axum::middleware::map_response;
+use axum::response::Response;
 use axum::routing::{any, get};
-use counterpart::server::{Operation, Options, PreparedResponse, Service, ServiceError, Surface};
+use counterpart::server::{ConnectionLimits, Operation, Options, PreparedResponse, Service, ServiceError, Surface};
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually;
@@ -213,6 +216,36 @@ async fn a_change_is_refused_before_it_begins_or_not_at_all() {
     }
     assert_eq!(latest, 200);
     assert!(rest(change).await.len() < DOWNLOAD);
+}
+
+#[tokio::test]
+async fn a_refused_response_is_reported_once_with_its_operation_and_id() {
+    // While the budget is full, even an empty stream is refused.
+    let into_stream = |response: Response| std::future::ready(response.map(|_| feed().1));
+    let shop = Router::from(Shop::default().service()).layer(map_response(into_stream));
+    let app = shop.route("/large", get(async || "x".repeat(DOWNLOAD)));
+    let mut limits = ConnectionLimits::default();
+    (limits.buffered_bytes, limits.send_timeout) = (1 << 20, NEVER);
+    let log = logged(async {
+        let running = Running::with(app, |server| server.with_limits(limits).with_metrics()).await;
+        let mut unread = running.send("GET /large HTTP/1.1\r\nhost: a\r\n\r\n").await;
+        assert_eq!(status(&mut unread).await, 200);
+        let fields = "host: a\r\nconnection: close\r\nauthorization: Bearer ada\r\nx-request-id: mine";
+        let refusal = rest(running.send(&format!("GET /v1/pets HTTP/1.1\r\n{fields}\r\n\r\n")).await).await;
+        assert!(refusal.starts_with("HTTP/1.1 503 ") && refusal.contains("x-request-id: mine\r\n"), "{refusal}");
+
+        let metrics = running.get("/metrics").await;
+        let counts: Vec<_> =
+            metrics.lines().filter_map(|line| line.strip_prefix("counterpart_http_requests_total")).collect();
+        let expected = [
+            r#"{operation="ListPets",status="503",code="none"} 1"#,
+            r#"{operation="none",status="200",code="none"} 1"#,
+        ];
+        assert_eq!(counts, expected);
+    });
+    let log = log.await;
+    assert!(log.contains(r#"request completed request_id="mine" operation="ListPets" status=503"#), "{log}");
+    assert_eq!(log.matches("request completed").count(), 3, "{log}");
 }
 
 #[tokio::test]

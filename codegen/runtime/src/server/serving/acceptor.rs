@@ -60,6 +60,7 @@ pub(super) async fn accept_until<R, F>(
     R: Fn(Request<Body>, SocketAddr) -> F + Clone + Send + 'static,
     F: Future<Output = Reply> + Send + 'static,
 {
+    limits.warn_of_zeros();
     let spare = Mutex::new(respond.clone());
     let server = Arc::new(Shared {
         limits,

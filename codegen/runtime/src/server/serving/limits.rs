@@ -21,8 +21,10 @@ pub struct ConnectionLimits {
     pub overload_connections: usize,
     /// The memory for the bodies that services receive, and for responses that are not sent yet. Default: 512 MiB.
     ///
-    /// Beyond it, requests get the response for overload, unless their connection holds less than 64 KiB with them. The
-    /// last message that is admitted may exceed the limit. Each connection needs up to 512 KiB more, or 2 MiB with HTTP/2.
+    /// The last message that is admitted may exceed the limit, so it does not limit a single upload. While it is reached,
+    /// bodies and responses to `GET` get the response for overload if their connection would hold over 64 KiB, and so do
+    /// all streamed responses to `GET`. Responses to other methods are not refused; while they overdraw the reserve of
+    /// an eighth, all requests except `GET` and `HEAD` are. Each connection needs up to 512 KiB more, or 2 MiB with HTTP/2.
     pub buffered_bytes: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
     pub header_timeout: Duration,
@@ -32,10 +34,27 @@ pub struct ConnectionLimits {
     /// The longest time for which a caller may accept no bytes of a response. Default: 60 s.
     pub send_timeout: Duration,
     /// The time for which the server goes on accepting requests after the signal to shut down, until a balancer has stopped
-    /// sending them. Responses of HTTP/1 close their connections meanwhile. Default: none.
+    /// sending them. Responses of HTTP/1 close their connections meanwhile. The server does not tell the balancer, and
+    /// requests that still arrive at the end of the delay can be lost. Default: none.
     pub shutdown_delay: Duration,
     /// The time that running requests get after that. Default: 20 s.
     pub shutdown_timeout: Duration,
+}
+
+impl ConnectionLimits {
+    /// Other servers take zero for "unlimited", so it is a likely mistake.
+    pub(super) fn warn_of_zeros(&self) {
+        for (setting, is_zero, effect) in [
+            ("connections", self.connections == 0, "no request is served"),
+            ("buffered_bytes", self.buffered_bytes == 0, "streams and messages over 64 KiB are refused"),
+            ("header_timeout", self.header_timeout.is_zero(), "connections are closed before their first request"),
+            ("send_timeout", self.send_timeout.is_zero(), "responses are cut as soon as they have to wait"),
+        ] {
+            if is_zero {
+                tracing::warn!("`{setting}` is 0, so {effect}; for no limit, use the `MAX` of its type");
+            }
+        }
+    }
 }
 
 impl Default for ConnectionLimits {

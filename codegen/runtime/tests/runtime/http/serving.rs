@@ -323,6 +323,20 @@ async fn connections_beyond_the_limit_get_503() {
 }
 
 #[tokio::test]
+async fn limits_of_zero_get_a_warning() {
+    let usual = logged(async { Running::new(Router::new(), |_| ()).await.stop().await }).await;
+    assert!(!usual.contains("WARN"), "{usual}");
+    let zeros = |limits: &mut ConnectionLimits| {
+        (limits.connections, limits.buffered_bytes) = (0, 0);
+        (limits.header_timeout, limits.send_timeout) = (Duration::ZERO, Duration::ZERO);
+    };
+    let log = logged(async { Running::new(Router::new(), zeros).await.stop().await }).await;
+    for setting in ["connections", "buffered_bytes", "header_timeout", "send_timeout"] {
+        assert!(log.contains(&format!("`{setting}` is 0")), "{log}");
+    }
+}
+
+#[tokio::test]
 async fn pages_are_optional_and_yield_to_the_application() {
     let plain = Running::with(Shop::default().service(), |server| server).await;
     let full = Running::with(Shop::default().service(), |server| server.with_docs("{}").with_metrics()).await;

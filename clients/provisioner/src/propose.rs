@@ -277,8 +277,7 @@ impl Gaps {
             }
         }
         let note = |((pair, reason), count): ((&Pair, &str), usize)| {
-            let noun = if count == 1 { "resource" } else { "resources" };
-            format!("{pair}: the state of {count} {noun} is unknown, so the plan relies on the record: {reason}")
+            format!("{pair}: the state of {count} resources is unknown, so the plan relies on the record: {reason}")
         };
         Self { notes: reasons.into_iter().map(note).collect(), unknown, unchecked }
     }

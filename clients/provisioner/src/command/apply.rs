@@ -53,7 +53,7 @@ pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Ou
     let outcomes = while_locked(&lock, control.execute(&proposal)).await?;
     let mut report = json!(proposal);
     (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
-    output.show(&report, |_| text::outcomes(&outcomes, &proposal.plan.changes))?;
+    output.show(&report, |_| text::outcomes(&outcomes))?;
     fail_if(
         outcomes.values().filter(|outcome| !outcome.is_success()).count(),
         outcomes.len(),

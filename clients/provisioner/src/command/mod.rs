@@ -96,11 +96,7 @@ async fn drift(control: &ControlPlane, scope: &Scope, output: Output) -> Result<
 }
 
 fn fail_if_unknown(count: usize) -> Result<(), Failure> {
-    if count == 0 {
-        Ok(())
-    } else {
-        Err(Failure::work(format!("the state of {} is unknown", text::counted(count, "resource"))))
-    }
+    if count == 0 { Ok(()) } else { Err(Failure::work(format!("the state of {count} resources is unknown"))) }
 }
 
 fn failure(error: ControlError) -> Failure {

@@ -67,9 +67,7 @@ pub(super) async fn run(
                 control.import_state(&document, Existing::Refuse).await.map_err(failure)?;
             }
             let (count, location) = (control.records().await?.len(), control.location().await);
-            output.show(&json!({ "resources": count }), |_| {
-                format!("imported {} into {location}\n", text::counted(count, "resource"))
-            })
+            output.show(&json!({ "resources": count }), |_| format!("imported {count} resources into {location}\n"))
         }
         StateCommand::Versions => {
             control.require_state().await.map_err(failure)?;

@@ -8,9 +8,7 @@ pub(crate) use self::plan::{plan, renames};
 use std::collections::BTreeMap;
 use std::time::SystemTime;
 
-use control_plane::{
-    ChangeOutcome, DAMAGE, Inspected, Inspection, PlannedChange, Progress, Protection, Record, ResourceKey,
-};
+use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
 use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Author, Entry, EntryId, Version};
 use serde::{Serialize, Serializer};
@@ -25,27 +23,16 @@ pub(crate) struct History {
 /// The earlier states.
 pub(crate) struct Versions(pub(crate) Vec<Version>);
 
-/// Such as `1 resource` and `2 resources`.
-pub(crate) fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
-    if outcomes.is_empty() {
-        String::new()
-    } else {
-        format!("left by an earlier run:\n{}\n", self::outcomes(outcomes, &[]))
-    }
+    if outcomes.is_empty() { String::new() } else { format!("left by an earlier run:\n{}\n", self::outcomes(outcomes)) }
 }
 
-/// A change that was not possible in the plan was never sent, so it is not called a failure.
-pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>, planned: &[PlannedChange]) -> String {
-    let is_refused = |key: &ResourceKey| planned.iter().any(|change| change.key == *key && change.objection.is_some());
+pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
     let line = |(key, outcome): (&ResourceKey, &ChangeOutcome)| match outcome {
         ChangeOutcome::Succeeded => format!("{key}: succeeded\n"),
         ChangeOutcome::Unchanged => format!("{key}: no change was necessary\n"),
-        ChangeOutcome::Failed(reason) if !is_refused(key) => format!("{key}: failed: {reason}\n"),
-        ChangeOutcome::Failed(reason) | ChangeOutcome::Blocked(reason) => format!("{key}: not changed: {reason}\n"),
+        ChangeOutcome::Failed(reason) => format!("{key}: failed: {reason}\n"),
+        ChangeOutcome::Blocked(reason) => format!("{key}: not changed: {reason}\n"),
     };
     outcomes.iter().map(line).collect()
 }
@@ -76,12 +63,11 @@ pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
     }
     text.push_str(&format!("{drifted} of {} resources have drifted", inspected.len() - unknown));
     let others = [
-        (unknown, "more is unknown", "more are unknown"),
-        (unfinished, "has an unfinished change", "have an unfinished change"),
-        (tools, "tool cannot be inspected", "tools cannot be inspected"),
+        (unknown, "more are unknown"),
+        (unfinished, "have an unfinished change"),
+        (tools, "tools cannot be inspected"),
     ];
-    for (count, one, many) in others.into_iter().filter(|(count, ..)| *count > 0) {
-        let what = if count == 1 { one } else { many };
+    for (count, what) in others.into_iter().filter(|(count, _)| *count > 0) {
         text.push_str(&format!("; {count} {what}"));
     }
     text + "\n"
@@ -103,7 +89,7 @@ pub(crate) fn status(records: &[Record]) -> String {
             text.push_str(&format!("    {}: {}\n", values::name(name), printable(&output.to_string(), usize::MAX)));
         }
     }
-    text + &format!("{}\n", counted(records.len(), "resource"))
+    text + &format!("{} resources\n", records.len())
 }
 
 fn full_name(key: &ResourceKey, known_as: &ResourceKey) -> String {
@@ -145,7 +131,7 @@ pub(crate) fn versions(versions: &Versions) -> String {
     for Version { number, kept_at, action } in &versions.0 {
         text.push_str(&format!("{number}: the state before `{action}` of {}\n", time(*kept_at)));
     }
-    text + &format!("{}\n", counted(versions.0.len(), "earlier state"))
+    text + &format!("{} earlier states\n", versions.0.len())
 }
 
 impl Serialize for Versions {

@@ -72,17 +72,11 @@ fn total(proposal: &Proposal) -> String {
     }
     let mut total = format!("{created} to create, {updated} to update, {removed} to remove");
     let others = [
-        (", ", proposal.moves.len(), "to move", "to move"),
-        ("; ", proposal.unknown.len(), "resource is unknown", "resources are unknown"),
-        (
-            "; ",
-            proposal.unchecked.len(),
-            "resource cannot be inspected, and was not checked",
-            "resources cannot be inspected, and were not checked",
-        ),
+        (", ", proposal.moves.len(), "to move"),
+        ("; ", proposal.unknown.len(), "resources are unknown"),
+        ("; ", proposal.unchecked.len(), "resources cannot be inspected, and were not checked"),
     ];
-    for (separator, count, one, many) in others.into_iter().filter(|(_, count, ..)| *count > 0) {
-        let what = if count == 1 { one } else { many };
+    for (separator, count, what) in others.into_iter().filter(|(_, count, _)| *count > 0) {
         total.push_str(&format!("{separator}{count} {what}"));
     }
     total

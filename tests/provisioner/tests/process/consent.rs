@@ -161,7 +161,7 @@ fn a_new_resource_whose_inspection_fails_is_not_sent() {
         site.cloud().text = Some("Fine.");
         for disk in ["db, settings: {engine: b}", "db, protected: true, settings: {engine: b}"] {
             site.declare(&[disk], "");
-            site.expect(1, "plan", "note: managed-resource/disk: the state of 1 resource is unknown");
+            site.expect(1, "plan", "note: managed-resource/disk: the state of 1 resources is unknown");
             site.expect(1, ANYTHING, "it may exist already, and its inspection has failed");
         }
         assert_eq!(site.data(), [1]);

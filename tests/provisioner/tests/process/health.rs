@@ -55,7 +55,7 @@ fn a_provisioner_that_is_down_or_elsewhere_is_a_failure() {
     for wrong in [stopped, format!("{address}/wrong")] {
         site.world.write("catalogue.yaml", &catalogue.replace(&address, &wrong));
         for command in ["plan", "apply", "drift", "apply --json"] {
-            let printed = site.expect(1, command, "error: the state of 1 resource is unknown");
+            let printed = site.expect(1, command, "error: the state of 1 resources is unknown");
             assert!(!printed.contains(HEALTHY) && !printed.contains("0 of 1"), "{printed}");
         }
     }
@@ -66,7 +66,7 @@ fn a_provisioner_without_inspection_works_and_is_not_called_healthy() {
     let site = Site::applied(&["db"]);
     site.cloud().fault = Some(Fault::Status("/inspect", 404));
     for command in ["plan", "apply"] {
-        let printed = site.expect(0, command, "1 resource cannot be inspected, and was not checked");
+        let printed = site.expect(0, command, "1 resources cannot be inspected, and were not checked");
         assert!(!printed.contains(HEALTHY), "{printed}");
     }
     site.expect(1, "drift", "is unknown: the provisioner does not implement inspection");

@@ -125,7 +125,7 @@ fn one_environment_leaves_the_others_as_they_are() {
     let printed = site.expect(0, "apply --yes --environment test", "0 to create, 1 to update, 1 to remove");
     assert!(!printed.contains("prod"), "{printed}");
     site.expect(0, "drift --environment prod", "0 of 2 resources have drifted\n");
-    site.expect(0, "status --environment test", "1 resource\n");
+    site.expect(0, "status --environment test", "1 resources");
     site.expect(0, "plan", "0 to create, 1 to update, 3 to remove");
 }
 

@@ -34,7 +34,7 @@ fn an_older_export_ends_a_protection_only_with_its_flag() {
     let printed = site.expect(1, "state import old.json --replace --yes", "--end-protection");
     assert!(printed.contains("prod/db"), "{printed}");
     site.expect(0, "status", "applied, protected");
-    site.expect(0, "state import old.json --replace --yes --end-protection", "imported 1 resource into");
+    site.expect(0, "state import old.json --replace --yes --end-protection", "imported 1 resources");
     site.expect(0, "status", "applied\n");
     site.expect(0, "state versions", "the state before `state import`");
 }

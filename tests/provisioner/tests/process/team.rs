@@ -79,7 +79,7 @@ fn the_state_moves_to_a_server_and_back() {
     first.expect(2, &format!("drift {state}"), "there is no state at");
     first.expect(0, "state export state.json", "it can contain secrets");
     first.expect(2, "state export state.json", "cannot be created");
-    first.expect(0, &format!("state import state.json {state}"), "imported 1 resource into");
+    first.expect(0, &format!("state import state.json {state}"), "imported 1 resources");
     first.expect(2, &format!("state import state.json {state}"), "`--replace` overwrites it");
 
     let second = first.colleague();

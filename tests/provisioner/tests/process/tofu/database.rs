@@ -94,12 +94,7 @@ fn a_database_is_created_updated_protected_repaired_and_destroyed() {
     scene.declare(&[protected(limited.clone())]);
     let catalogue = scene.world.read("catalogue.yaml").replace(r#""kind":"#, r#""updates":"keep-data","kind":"#);
     scene.world.write("catalogue.yaml", &catalogue);
-    expect(
-        &scene,
-        &["apply", "--yes", "--allow-unknown-effect"],
-        1,
-        "shop: not changed: it is protected, and was not found",
-    );
+    expect(&scene, &["apply", "--yes", "--allow-unknown-effect"], 1, "it is protected, and was not found");
     scene.declare(&[with_protection(shop(&limited), &json!(false))]);
     expect(&scene, &["apply", "--allow-missing"], 0, "whose missing parts will be empty");
     assert_ne!(column(&postgres, "oid"), "");

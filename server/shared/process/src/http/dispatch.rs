@@ -123,7 +123,7 @@ impl<S: Site> Dispatcher<S> {
     }
 
     async fn operation(&self, request: Request<Body>) -> Response<Body> {
-        let timeout = self.limits().request_timeout + GRACE;
+        let timeout = self.limits().request_timeout.saturating_add(GRACE);
         let path = request.uri().path().to_owned();
         let Ok(mut response) = tokio::time::timeout(timeout, self.0.site.handle(request)).await else {
             tracing::error!("an operation exceeded its deadline and was cancelled");

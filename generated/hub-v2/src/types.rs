@@ -89,8 +89,8 @@ object! {
     /// The workspaces of the caller.
     pub struct WorkspaceList, open {
         pub items: Vec<Workspace> = required "items" items(0, usize::MAX),
-        /// False if the platform has too many workspaces to ask about all; name an organization
-        /// then.
+        /// False if some workspaces are unavailable, or if there are too many to ask about all;
+        /// name an organization then.
         pub complete: bool = required "complete" boolean,
     }
 }

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_store::RelationshipLog;
+use counterpart_store::{AccessChange, Actor, Database, RelationshipLog};
 use spicedb::types::authzed::api::v1 as api;
 
 use crate::client::{Error, ErrorKind};
@@ -31,6 +31,27 @@ impl Comparison {
     }
 }
 
+/// A take-over that has stopped all writers, and has not changed a relationship yet.
+struct Plan {
+    current: Marker,
+    /// It does not follow the recorded marker, so whoever finds it copies from the first change.
+    last: Marker,
+    surplus: BTreeMap<String, api::Relationship>,
+    missing: Vec<String>,
+}
+
+impl SpiceDb<Database> {
+    /// Like [`take_over`](Self::take_over), with audit rows. They are committed first, so that a take-over that is
+    /// interrupted has changed nothing without a row.
+    pub async fn take_over_as(&self, agreed: &Comparison, actor: &Actor) -> Result<(), Error> {
+        let plan = self.plan_take_over(agreed).await?;
+        let deleted: Vec<String> = plan.surplus.keys().cloned().collect();
+        let change = AccessChange::TakeOver { marker: &plan.last.0, deleted: &deleted, added: &plan.missing };
+        self.log.change_access(change, actor).await?;
+        self.complete_take_over(plan).await
+    }
+}
+
 impl<R: RelationshipLog> SpiceDb<R> {
     /// Reads all relationships of both into memory, and changes neither. Fails for another installation's SpiceDB.
     pub async fn compare(&self) -> Result<Comparison, Error> {
@@ -47,12 +68,24 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// Deletes the relationships that the database lacks, and copies all that it has. Every other copy of the database
     /// is behind afterwards. Fails if one of them has written since the comparison, which the operator has agreed to.
     pub async fn take_over(&self, agreed: &Comparison) -> Result<(), Error> {
+        let plan = self.plan_take_over(agreed).await?;
+        self.log.announce(&plan.last.0).await?;
+        self.complete_take_over(plan).await
+    }
+
+    async fn plan_take_over(&self, agreed: &Comparison) -> Result<Plan, Error> {
         self.install().await?;
-        let mut marker = self.stop_writers(agreed).await?;
+        let current = self.stop_writers(agreed).await?;
         let mut surplus = self.read_all().await?;
-        for text in self.log.load().await? {
-            surplus.remove(&text);
-        }
+        let mut missing = self.log.load().await?;
+        missing.retain(|text| surplus.remove(text).is_none());
+        let last = current.next();
+        Ok(Plan { current, last, surplus, missing })
+    }
+
+    /// The last marker of the plan has to be announced.
+    async fn complete_take_over(&self, plan: Plan) -> Result<(), Error> {
+        let Plan { current: mut marker, last, surplus, .. } = plan;
         let delete =
             |relationship| api::Update { action: api::Action::Delete.into(), relationship: Some(relationship) };
         let deletions: Vec<_> = surplus.into_values().map(delete).collect();
@@ -61,9 +94,6 @@ impl<R: RelationshipLog> SpiceDb<R> {
             self.client.write(marker.replace(&next, batch.to_vec())).await?;
             marker = next;
         }
-        // This marker does not follow the recorded one, so whoever finds it copies from the first change.
-        let last = marker.next();
-        self.log.announce(&last.0).await?;
         self.client.write(marker.replace(&last, Vec::new())).await?;
         self.compare_and_copy().await
     }

@@ -94,6 +94,9 @@ pub enum AccessChange<'a> {
     /// Revokes the stored relationships of a subject, and the `pending` ones that events are going to add. The subject
     /// `group:board` includes `group:board#member`.
     RemoveSubject { subject: &'a str, pending: &'a [String] },
+    /// Like [`RelationshipLog::announce`], for a take-over that deletes and adds these relationships in the external
+    /// checker. Those of the database do not change.
+    TakeOver { marker: &'a str, deleted: &'a [String], added: &'a [String] },
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -1,5 +1,6 @@
 //! `counterpart-server relationships compare` and `take-over`
 
+use super::author::AuthorFlag;
 use super::{change_database, read_database, require_database};
 use crate::serve::schema;
 use crate::settings::{DatabaseFlag, SpiceDbFlags};
@@ -26,6 +27,8 @@ pub(super) struct Flags {
 pub(super) struct TakeOverFlags {
     #[command(flatten)]
     engines: Flags,
+    #[command(flatten)]
+    author: AuthorFlag,
     /// Do not ask for confirmation
     #[arg(long, short = 'y')]
     yes: bool,
@@ -40,8 +43,9 @@ pub(super) fn compare(Flags { database, spicedb }: Flags) -> CommandResult {
     })
 }
 
-pub(super) fn take_over(TakeOverFlags { engines, yes }: TakeOverFlags) -> CommandResult {
+pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -> CommandResult {
     let (options, location) = (required_options(engines.spicedb)?, engines.database.into_database()?);
+    let actor = author.into_actor("TakeOverSpiceDb");
     // A mistake in the URL must not create an empty database that SpiceDB then follows.
     require_database(&location)?;
     change_database(&location, async |store| {
@@ -55,7 +59,7 @@ pub(super) fn take_over(TakeOverFlags { engines, yes }: TakeOverFlags) -> Comman
             // Connections have to answer their peers while the operator reads.
             tokio::task::spawn_blocking(confirm).await??;
         }
-        spicedb.take_over(&comparison).await.map_err(|error| {
+        spicedb.take_over_as(&comparison, &actor).await.map_err(|error| {
             Failure::new(format!("the take-over is not complete, and has to be run again: {error}"))
         })?;
         print(&format!("SpiceDB now follows `{location}`\n"))

@@ -17,7 +17,9 @@ impl Postgres {
     ) -> Result<AccessReport, StoreError> {
         let mut session = self.transaction(Purpose::Background).await?;
         let report = access::apply(&mut session, wanted).await?;
-        super::audit::append_for_each(&mut session, &actor.row(access::relation(wanted)), &report.changed).await?;
+        for rows in access::audit_rows(wanted, &report, actor) {
+            super::audit::append_for_each(&mut session, &rows.template, &rows.objects).await?;
+        }
         session.commit().await?;
         Ok(report)
     }

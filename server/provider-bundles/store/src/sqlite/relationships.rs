@@ -17,7 +17,9 @@ impl Sqlite {
     ) -> Result<AccessReport, StoreError> {
         let mut change = self.change().await?;
         let report = access::apply(change.session()?, wanted).await?;
-        super::audit::append_for_each(change.session()?, actor.row(access::relation(wanted)), &report.changed).await?;
+        for rows in access::audit_rows(wanted, &report, actor) {
+            super::audit::append_for_each(change.session()?, rows.template, &rows.objects).await?;
+        }
         change.commit_change().await?;
         Ok(report)
     }

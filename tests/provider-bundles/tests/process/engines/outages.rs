@@ -105,8 +105,12 @@ async fn a_restored_database_serves_again_after_a_take_over() {
     assert!(ready.status == 503 && ready.text.contains("relationships take-over"), "{}", ready.text);
     assert!(server.said().contains("relationships take-over"));
 
-    let (code, text) = relationships(&world, RESTORED, &["take-over", "--yes"]);
+    let (code, text) = relationships(&world, RESTORED, &["take-over", "--yes", "--author", "grace"]);
     assert!(code == Some(0) && text.starts_with(DIFFERENCES), "{text}");
+    let log = world.done(&["audit", "list", "--database-url", RESTORED]);
+    assert!(log.contains("relationship.take_over\toperator:grace\tspicedb\t"), "{log}");
+    assert!(log.contains("relationship.revoke\toperator:grace\tplatform:plexsphere#admin@user:eve\t"), "{log}");
+    assert_eq!(log.matches("operator:grace").count(), 2, "{log}");
     recovers_to(&eve, &id, 403).await;
     recovers_to(&ada, &id, 200).await;
     eventually("the server is ready", async || is_ready(&server).await).await;

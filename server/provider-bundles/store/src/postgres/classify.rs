@@ -2,6 +2,7 @@
 
 use crate::error::StoreError;
 use crate::queries::StatementError;
+use counterpart_database::postgres::read_only_help;
 
 /// Prefixes of the codes that may pass by themselves: connection (08), read-only standby and idle transaction (25),
 /// login (28, 3D), deadlock (40), resources (53), lock timeout (55P03), shutdown and timeout (57), and disk (58).
@@ -15,10 +16,30 @@ pub(super) fn failure(error: &sqlx::Error) -> StatementError {
     }
 }
 
+/// Whether the session has ended, so that the error says nothing about its statement.
+pub(super) fn is_disconnection(error: &sqlx::Error) -> bool {
+    match error.as_database_error() {
+        Some(database) => database.code().is_some_and(|code| code.starts_with("08") || code.starts_with("57P")),
+        None => matches!(error, sqlx::Error::Io(_) | sqlx::Error::Tls(_) | sqlx::Error::Protocol(_)),
+    }
+}
+
+/// Extends the error of a commit that the server has neither confirmed nor refused.
+pub(super) fn unknown_outcome(error: StoreError) -> StoreError {
+    match error {
+        StoreError::Unavailable(reason) => StoreError::Unavailable(format!(
+            "{reason}; the change may still take effect: check whether a synchronous standby is missing, \
+             and later whether the change is stored"
+        )),
+        other => other,
+    }
+}
+
 pub(super) fn store_error(error: &sqlx::Error) -> StoreError {
     match error {
         sqlx::Error::Database(database) => {
-            let (code, message) = (database.code().unwrap_or_default(), database.message().to_owned());
+            let code = database.code().unwrap_or_default();
+            let message = format!("{}{}", database.message(), read_only_help(&**database));
             if TEMPORARY.iter().any(|prefix| code.starts_with(prefix)) {
                 StoreError::Unavailable(message)
             } else if CORRUPT.contains(&&*code) {

@@ -110,12 +110,14 @@ impl PooledSession {
         // Until a response arrives, the transaction must count as failed.
         let on_success = if self.state == State::Unused { State::NoTransaction } else { self.state };
         self.state = if on_success == State::Transaction { State::Aborted } else { on_success };
+        let commits = command.commits(self.state);
         loop {
             let timeout = self.pool.options.timeout;
             let Ok(result) = tokio::time::timeout(timeout, Box::pin(self.attempt(command))).await else {
                 self.pool.drop_idle();
                 self.hand_back();
-                return Err(super::no_response(timeout).into());
+                let error = super::no_response(timeout);
+                return Err(StatementError::Store(if commits { classify::unknown_outcome(error) } else { error }));
             };
             if !matches!(result, Err(StatementError::Store(StoreError::Unavailable(_)))) {
                 return result.inspect(|_| self.state = on_success);
@@ -135,10 +137,16 @@ impl PooledSession {
         let is_alone = self.state == State::NoTransaction && !matches!(command, Command::Begin);
         self.reset = Some(if is_alone { "SELECT" } else { "ROLLBACK" });
         let exchange = command.exchange(connection, &self.pool, self.purpose);
-        let commits = (is_alone && !command.is_repeatable()) || matches!(command, Command::Commit);
+        let commits = command.commits(self.state);
         let (result, mut warning) = if commits { warnings::listen(exchange).await } else { (exchange.await, None) };
         self.reset = None;
-        let response = result.map_err(|error| classify::failure(&error))?;
+        let response = result.map_err(|error| {
+            if commits && classify::is_disconnection(&error) {
+                StatementError::Store(classify::unknown_outcome(classify::store_error(&error)))
+            } else {
+                classify::failure(&error)
+            }
+        })?;
         if let Some(first) = warning {
             self.reset = Some("ROLLBACK");
             warning =
@@ -146,7 +154,10 @@ impl PooledSession {
             self.reset = None;
         }
         match warning {
-            Some(warning) => Err(StoreError::Unavailable(format!("the commit was not confirmed: {warning}")).into()),
+            Some(warning) => {
+                let error = StoreError::Unavailable(format!("the commit was not confirmed: {warning}"));
+                Err(classify::unknown_outcome(error).into())
+            }
             None => Ok(response),
         }
     }
@@ -202,6 +213,10 @@ impl Command<'_> {
         let was_prepared = is_unnamed || connection.raw.cached_statements_size() > prepared_before;
         pool.count(purpose, u64::from(was_prepared));
         Ok(response)
+    }
+
+    fn commits(self, state: State) -> bool {
+        matches!(self, Self::Commit) || (state == State::NoTransaction && !self.is_repeatable())
     }
 
     fn is_repeatable(self) -> bool {

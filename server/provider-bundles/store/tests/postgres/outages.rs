@@ -18,6 +18,14 @@ fn is_unavailable<T>(result: &Result<T, StoreError>) -> bool {
     matches!(result, Err(StoreError::Unavailable(_)))
 }
 
+fn has_unknown_outcome<T>(result: &Result<T, StoreError>) -> bool {
+    matches!(result, Err(StoreError::Unavailable(reason)) if reason.contains("may still take effect"))
+}
+
+fn asks_for_the_primary<T>(result: &Result<T, StoreError>) -> bool {
+    result.as_ref().is_err_and(|error| error.to_string().ends_with("`target_session_attrs=read-write` to the URL"))
+}
+
 #[tokio::test]
 async fn a_crash_yields_errors_and_loses_nothing() {
     let Some(mut server) = server::start() else { return };
@@ -31,7 +39,7 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     change.insert_bundle(new_bundle("lost")).await.expect("insert");
 
     server.crash();
-    assert!(is_unavailable(&change.commit().await));
+    assert!(has_unknown_outcome(&change.commit().await));
     assert!(is_unavailable(&store.bundle(bundle.id).await));
     assert!(is_unavailable(&store.append(entry("lost").into()).await));
     assert!(is_unavailable(&store.begin().await));
@@ -95,6 +103,7 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
     };
     let (committed, appended, ()) = tokio::join!(change.commit(), other.append(entry("cancelled").into()), cancel);
     for result in [committed, appended] {
+        assert!(has_unknown_outcome(&result));
         assert!(result.unwrap_err().to_string().contains("not confirmed"));
     }
 
@@ -141,6 +150,7 @@ async fn a_store_follows_the_host_that_takes_writes() {
 
     configure(&first, "SET default_transaction_read_only = on");
     await_reason(&fixed, "is read-only").await;
+    assert!(asks_for_the_primary(&fixed.append(entry("refused").into()).await));
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
     eventually("it is ready", async || store.check_ready(PATIENCE).await.is_ok()).await;
     assert_eq!(store.bundles(None, 1).await.unwrap().rows.len(), 1);
@@ -149,6 +159,7 @@ async fn a_store_follows_the_host_that_takes_writes() {
     std::fs::write(first.authority().with_file_name("data/standby.signal"), "").unwrap();
     first.restart();
     await_reason(&fixed, "hot standby").await;
+    assert!(asks_for_the_primary(&fixed.try_lock(ServerRole::Only).await));
     let started_later = Postgres::open(patient(url.parse().unwrap())).await.unwrap();
     assert!(started_later.try_lock(ServerRole::Only).await.unwrap().is_some());
 }
@@ -212,7 +223,7 @@ async fn a_silent_replica_loses_its_locks() {
     let change = change.await;
     silence.send_replace(true);
     assert!(matches!(update(&other, &bundle, content("kept")).await, UpdateOutcome::Done(_)));
-    assert!(is_unavailable(&change.commit().await));
+    assert!(has_unknown_outcome(&change.commit().await));
     tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
     eventually("the lock is free", async || other.try_lock(ServerRole::Only).await.expect("a response")).await;
 }

@@ -103,29 +103,39 @@ pub(super) fn verify(path: &Path) -> Result<Extent, Unsound> {
     let Some(start) = parse_start(&first) else {
         return Err(Failure::new(format!("`{}` is not an archive of the audit log", path.display())).into());
     };
+    if !is_exactly(&first, &boundary_line("start", &start)) {
+        return Err(broken_after(&start, path, "the first line was changed after it was written"));
+    }
     let mut position = start.clone();
     while let Some(line) = lines.next() {
         let line = line.map_err(unreadable)?;
-        let value: Value = serde_json::from_slice(&line).unwrap_or_default();
-        if value.get("end").is_some() && value == boundary_line("end", &position) {
-            return match lines.next() {
+        if is_exactly(&line, &boundary_line("end", &position)) {
+            return match lines.find(|rest| !rest.as_ref().is_ok_and(|rest| rest.trim_ascii().is_empty())) {
                 None => Ok(Extent { start, end: position }),
                 Some(_) => Err(broken_after(&position, path, "lines follow the end of the archive")),
             };
         }
-        position = follow(&position, &value).map_err(|reason| broken_after(&position, path, reason))?;
+        position = follow(&position, &line).map_err(|reason| broken_after(&position, path, reason))?;
     }
     Err(broken_after(&position, path, "the end of the archive is missing"))
 }
 
-fn follow(position: &AuditHead, line: &Value) -> Result<AuditHead, &'static str> {
-    let row = parse_row(line).ok_or("the row is missing or cannot be read")?;
+fn follow(position: &AuditHead, line: &[u8]) -> Result<AuditHead, &'static str> {
+    let value: Value = serde_json::from_slice(line).unwrap_or_default();
+    let row = parse_row(&value).ok_or("the row is missing or cannot be read")?;
     if position.sequence.checked_add(1) != Some(row.sequence) {
         return Err("the row is missing");
     }
     let next = position.followed_by(&row);
     // Comparing the whole line also finds what the hash does not cover, such as an added property.
-    if *line == row_line(&row, &next) { Ok(next) } else { Err("the row was changed after it was written") }
+    if is_exactly(line, &row_line(&row, &next)) { Ok(next) } else { Err("the row was changed after it was written") }
+}
+
+/// The parser drops a repeated key and resolves needless escapes, which mislead a reader or `grep`. Both make a line
+/// longer than it was written. The bytes are not compared, since the order of keys depends on a feature of `serde_json`.
+fn is_exactly(line: &[u8], expected: &Value) -> bool {
+    line.trim_ascii().len() == expected.to_string().len()
+        && serde_json::from_slice::<Value>(line).is_ok_and(|value| value == *expected)
 }
 
 fn broken_after(position: &AuditHead, path: &Path, reason: &str) -> Unsound {

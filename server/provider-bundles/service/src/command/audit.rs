@@ -1,12 +1,13 @@
 //! `counterpart-server audit`
 
 use super::archive_file::{self, Extent, Unsound};
-use super::{archive, moved, read_database, runtime};
+use super::{archive, moved, read_database, runtime, warn};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_store::{AuditHead, AuditLog, AuditRow, Database, Decision, Location, Verdict};
 use serde_json::json;
+use std::cmp::Ordering;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -58,6 +59,7 @@ pub(super) fn run(command: Command) -> CommandResult {
         }
         Command::Archive(flags) => archive::run(flags),
         Command::List { database, after, limit } => read_database(database, async |store| {
+            warn_of_archived(&store, after).await?;
             let rows = store.rows(after, limit).await?;
             print(&rows.iter().map(format_columns).collect::<String>())
         }),
@@ -71,11 +73,34 @@ async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Uns
     let head = verified_head(&store).await?;
     let anchor = store.audit_anchor().await.map_err(Failure::from)?;
     if let Some(Extent { end, .. }) = extent.filter(|extent| extent.end != anchor) {
-        let reason = format!("the database does not continue the last archive, but {}", format_head(&anchor));
+        let reason = format!("the database does not continue the last archive: {}", explain_gap(&end, &anchor));
         return Err(Unsound::Broken { sequence: end.sequence.saturating_add(1), reason });
     }
     let beginning = if anchor.sequence == 0 { String::new() } else { format!("\narchived: {}", format_head(&anchor)) };
     Ok(format_head(&head) + &beginning)
+}
+
+/// Why the `end` of the last archive is not the `anchor` from which the database continues.
+fn explain_gap(end: &AuditHead, anchor: &AuditHead) -> String {
+    let (last, archived) = (end.sequence, anchor.sequence);
+    match archived.cmp(&last) {
+        Ordering::Greater => format!("it has archived the rows up to {archived}; name the later archives too"),
+        Ordering::Less => format!(
+            "it has not archived rows {} to {last}, as after the restore of an older backup; \
+             verify it without the archives of these rows",
+            archived + 1
+        ),
+        Ordering::Equal => format!("its row {last} has another hash, so the archive is of another log"),
+    }
+}
+
+/// Says why the output does not begin with the row that follows `after`.
+async fn warn_of_archived(store: &Database, after: i64) -> Result<(), Failure> {
+    let archived = store.audit_anchor().await?.sequence;
+    if archived > after.max(0) {
+        warn(&format!("the rows up to {archived} are archived"));
+    }
+    Ok(())
 }
 
 pub(super) async fn verified_head(store: &Database) -> Result<AuditHead, Unsound> {
@@ -102,6 +127,7 @@ pub(crate) fn format_head(head: &AuditHead) -> String {
 
 async fn export(store: Database) -> CommandResult {
     let mut after = 0;
+    warn_of_archived(&store, after).await?;
     loop {
         let rows = store.rows(after, BATCH).await?;
         let Some(last) = rows.last() else { return Ok(ExitCode::SUCCESS) };

@@ -20,17 +20,20 @@ async fn archives_continue_one_another_while_a_server_runs() {
         assert_fails(&world, &["audit", "archive", "--through", "5", "a"], 1, "past the last row, which is 4");
         assert!(world.done(&["audit", "archive", "--through", "2", "a"]).contains("rows 1 to 2, head "));
         assert_fails(&world, &["audit", "archive", "--through", "3", "a"], 1, "already exists");
-        assert!(world.done(&["audit", "list"]).starts_with("3\t"));
+        let list = world.done(&["audit", "list"]);
+        assert!(list.starts_with("3\t") && list.contains("warning: the rows up to 2 are archived"), "{list}");
+        assert!(!world.done(&["audit", "list", "--after", "2"]).contains("warning"));
         assert!(world.done(&["audit", "archive", "--older-than", "0s", "b"]).contains("rows 3 to 5, head "));
         ada.get("/v1/clouds").await.check(200, "");
 
         let verdict = world.done(&["audit", "verify", "a", "b"]);
         assert!(verdict.starts_with("sound: 7 rows") && verdict.contains("\narchived: 5 rows"), "{verdict}");
-        assert_eq!(world.done(&["audit", "export"]).lines().count(), 2);
+        let export = world.done(&["audit", "export"]);
+        assert!(export.lines().count() == 3 && export.contains("the rows up to 5 are archived"), "{export}");
         assert!(world.done(&["audit", "verify-archives", "b"]).starts_with("sound: rows 3 to 5"));
         assert!(world.done(&["audit", "verify-archives", "a", "b"]).starts_with("sound: rows 1 to 5"));
         assert_fails(&world, &["audit", "verify-archives", "b", "a"], 1, "broken at 6: `a`: it does not continue");
-        assert_fails(&world, &["audit", "verify", "a"], 1, "broken at 3: the database does not continue");
+        assert_fails(&world, &["audit", "verify", "a"], 1, "archived the rows up to 5; name the later archives");
         if engines == Engines::EMBEDDED {
             world.done(&["backup", "copy.db"]);
             assert_eq!(world.done(&["audit", "verify", "--database-url", "sqlite://copy.db"]), verdict);
@@ -43,7 +46,10 @@ async fn archives_continue_one_another_while_a_server_runs() {
 fn changes_of_an_archive_are_found() {
     let world = World::new();
     world.done(&["relationships", "touch", "relationships.yaml"]);
+    world.done(&["backup", "older.db"]);
     world.done(&["audit", "archive", "--through", "3", "whole"]);
+    let restored = ["audit", "verify", "--database-url", "sqlite://older.db", "whole"];
+    assert_fails(&world, &restored, 1, "it has not archived rows 1 to 3");
     let whole = fs::read_to_string(world.file("whole")).unwrap();
     let without = |index: usize| {
         let mut lines: Vec<_> = whole.lines().collect();
@@ -53,6 +59,16 @@ fn changes_of_an_archive_are_found() {
     for (content, code, message) in [
         (whole.replace("user:zoe", "user:eve"), 1, "broken at 2: `changed`: the row was changed"),
         (whole.replace("granted", "denied"), 1, "broken at 1: "),
+        (
+            whole.replace(r#""subject":"#, r#""subject":"user:eve","subject":"#),
+            1,
+            "broken at 1: `changed`: the row was changed",
+        ),
+        (whole.replace("user:zoe", r"user:\u007aoe"), 1, "broken at 2: `changed`: the row was changed"),
+        (whole.replace(r#"{"start""#, r#"{"note":1,"start""#), 1, "the first line was changed"),
+        (whole.replace(r#"{"end""#, r#"{"end":1,"end""#), 1, "broken at 4: "),
+        (whole.replace('\n', "\r\n") + "\n \n", 0, "sound: rows 1 to 3"),
+        (format!("{whole}\nmore"), 1, "lines follow the end"),
         (without(2), 1, "broken at 2: `changed`: the row is missing"),
         (without(3), 1, "broken at 3: "),
         (without(4), 1, "broken at 4: `changed`: the end of the archive is missing"),

@@ -192,7 +192,10 @@ impl Client {
     fn describe(&self, method: &str, error: &CallError<StatusError>) -> Error {
         // A proxy might repeat the headers in its error.
         let reason = with_causes(error).replace(&self.token, "[token]");
-        Error { message: format!("SpiceDB at {}: {method}: {reason}", self.url), kind: classify(error) }
+        // This is how rustls reports a response that is not TLS.
+        let is_plain = reason.contains("received corrupt message");
+        let help = if is_plain { "; if SpiceDB runs without TLS, its URL begins with `http://`" } else { "" };
+        Error { message: format!("SpiceDB at {}: {method}: {reason}{help}", self.url), kind: classify(error) }
     }
 }
 

@@ -6,11 +6,12 @@
 use super::author::AuthorFlag;
 use super::{change_database, read_database, require_database, spicedb, warn};
 use crate::relationships_text::{RelationshipsText, refuse};
+use crate::serve::schema;
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_provider_bundles::pending_grants;
-use counterpart_relationships::Subject;
+use counterpart_relationships::{Subject, SyntaxError};
 use counterpart_store::{AccessChange, Actor, Location, RelationshipLog, Relationships};
 use std::collections::{BTreeSet, HashSet};
 use std::io::Read;
@@ -130,7 +131,19 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
 
 fn parse_subject(text: &str) -> Result<Subject, String> {
     let help = "`counterpart-server subject` prints the id for a subject such as an e-mail address";
-    text.parse::<Subject>().map_err(|error| format!("{error}; {help}"))
+    let subject = text.parse::<Subject>().map_err(|error| match error {
+        SyntaxError::Shape => format!("expected `type:id`, such as `user:ada`; {help}"),
+        error => format!("{error}; {help}"),
+    })?;
+    let schema = schema().map_err(|failure| failure.to_string())?;
+    let (object_type, known) = (subject.object_type(), schema.object_types().collect::<Vec<_>>());
+    if !known.contains(&object_type) {
+        return Err(format!("`{object_type}` is not a type; use one of {}", known.join(", ")));
+    }
+    if let Some(relation) = subject.relation().filter(|name| !schema.members(object_type).any(|known| known == *name)) {
+        return Err(format!("`{object_type}` has no relation `{relation}`"));
+    }
+    Ok(subject)
 }
 
 /// This is no error, since a revocation can be repeated, or precede the event that would grant the relationship.

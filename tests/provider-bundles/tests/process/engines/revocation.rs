@@ -111,8 +111,15 @@ fn a_mistake_does_not_look_like_a_revocation() {
     let (code, text) = world.run(&["relationships", "remove-subject", "user:zoe"]);
     assert!(code == Some(1) && text.contains("does not exist"), "{text}");
     world.done(&["migrate"]);
-    let (code, text) = world.run(&["relationships", "remove-subject", "user:zoe@example.com"]);
-    assert!(code == Some(2) && text.contains("`counterpart-server subject`"), "{text}");
+    for (subject, message) in [
+        ("user:zoe@example.com", "`counterpart-server subject`"),
+        ("zoe", "expected `type:id`, such as"),
+        ("users:zoe", "`users` is not a type"),
+        ("group:ops#members", "`group` has no relation `members`"),
+    ] {
+        let (code, text) = world.run(&["relationships", "remove-subject", subject]);
+        assert!(code == Some(2) && text.contains(message), "{text}");
+    }
     assert!(world.done(&["relationships", "remove-subject", "user:Zoe"]).contains("warning: `user:Zoe` has no"));
     world.write("slug.txt", format!("{ZOE}\nprovider_bundle:aws-core#viewer@user:eve"));
     let (code, text) = world.run(&["relationships", "delete", "slug.txt"]);

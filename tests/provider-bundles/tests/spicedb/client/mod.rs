@@ -52,6 +52,14 @@ impl World {
     }
 }
 
+#[tokio::test]
+async fn tls_to_a_server_without_it_names_the_other_scheme() {
+    let Some(world) = World::start().await else { return };
+    let options = Options::new(&world.server.url().replace("http:", "https:"), world.folder.path().join("token"));
+    let error = SpiceDb::connect(&options.unwrap().timeout(PATIENCE), world.store.clone(), schema()).await.unwrap_err();
+    assert!(error.to_string().ends_with("begins with `http://`"), "{error}");
+}
+
 fn schema() -> Arc<Schema> {
     Arc::new(Schema::parse(SCHEMA).unwrap())
 }

@@ -140,7 +140,9 @@ async fn bodies_are_passed_on_as_they_arrive() {
     let head = "POST /services/providers/quickstart/stream HTTP/1.1\r\nHost: hub\r\nTransfer-Encoding: chunked\r\n\r\n";
     stream.write_all(head.as_bytes()).await.unwrap();
     stream.write_all(b"5\r\nfirst\r\n").await.unwrap();
-    assert!(read_until(&mut stream, "first\r\n").await.starts_with("HTTP/1.1 200 OK"), "before the request has ended");
+    let response = read_until(&mut stream, "first\r\n").await;
+    assert!(response.starts_with("HTTP/1.1 200 OK"), "before the request has ended");
+    assert!(response.contains("x-accel-buffering: no"), "{response}");
     stream.write_all(b"6\r\nsecond\r\n0\r\n\r\n").await.unwrap();
     read_until(&mut stream, "second\r\n0\r\n\r\n").await;
 }

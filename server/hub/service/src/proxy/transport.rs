@@ -5,7 +5,7 @@ use super::permit::Permit;
 use super::shares::Place;
 use super::watched::watch;
 use axum::body::Body;
-use http::header::{CONNECTION, UPGRADE};
+use http::header::{CONNECTION, CONTENT_LENGTH, UPGRADE};
 use http::{HeaderMap, HeaderValue, Request, Response, StatusCode, Uri, Version};
 use hyper::upgrade::OnUpgrade;
 use hyper_rustls::HttpsConnector;
@@ -71,6 +71,10 @@ impl Transport {
         let protocol = response.headers().get(UPGRADE).cloned();
         clean_response(response.headers_mut());
         if response.status() != StatusCode::SWITCHING_PROTOCOLS {
+            // A body without a length may be a stream, which nginx in front of the hub would hold back.
+            if !response.headers().contains_key(CONTENT_LENGTH) {
+                response.headers_mut().entry("x-accel-buffering").or_insert(HeaderValue::from_static("no"));
+            }
             return Ok(response.map(|body| holding(permit.guard(body), places)));
         }
         let (Some(caller), Some(protocol)) = (caller, protocol) else { return Err(ForwardError::Unreachable) };

@@ -7,7 +7,7 @@ use crate::leader::Candidate;
 use crate::monitor::{Monitor, Watches};
 use crate::platform::{connect, install};
 use crate::provision::Provisioner;
-use crate::proxy::{Front, PassThrough};
+use crate::proxy::{Front, PassThrough, Permit};
 use crate::settings::{Options, Settings};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
@@ -16,6 +16,7 @@ use futures::future::join3;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
+use tokio::sync::watch;
 use tokio::task::JoinSet;
 
 /// The document that clients are written against: the contract with all shorthands expanded.
@@ -29,6 +30,8 @@ const WARNING_INTERVAL: Duration = Duration::from_secs(15);
 pub struct RunningServer {
     address: SocketAddr,
     http: HttpServer,
+    /// Dropping it ends the watches that the hub passes on.
+    passed_watches: watch::Sender<()>,
     background: JoinSet<()>,
     candidate: Candidate,
 }
@@ -43,6 +46,7 @@ impl RunningServer {
     /// with it.
     pub async fn stop(mut self) {
         tracing::info!("shutting down");
+        drop(self.passed_watches);
         self.http.drain().await;
         self.background.shutdown().await;
         self.candidate.resign().await;
@@ -69,7 +73,9 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let catalogue = Catalogue::new(settings.provider_hosts.clone(), &options);
     let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
     let service = handlers.into_service(verifier.clone(), &settings, &options);
-    let front = Front::new(service, PassThrough::new(plane.clone(), &settings, &options), &settings, &options);
+    let passed_watches = watch::Sender::new(());
+    let pass_through = PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings, &options);
+    let front = Front::new(service, pass_through, &settings, &options);
     let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url).with_options(&options).await?;
     let candidate = Candidate::new(&plane);
     let monitor = Monitor::new(catalogue.clone(), candidate.clone());
@@ -90,7 +96,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
         );
     }
     tracing::info!(%address, "listening");
-    Ok(RunningServer { address, http: HttpServer::start(listener, application), background, candidate })
+    Ok(RunningServer { address, http: HttpServer::start(listener, application), passed_watches, background, candidate })
 }
 
 /// Works on the control plane, after everything that all providers need has been created.

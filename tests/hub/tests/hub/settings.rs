@@ -1,9 +1,16 @@
 //! Settings of the program `counterpart-hub serve`.
 
-use counterpart_hub_tests::World;
+use crate::clusters::kubeconfig;
+use crate::proxies::read_until;
+use axum::Router;
+use axum::body::{Body, Bytes};
+use counterpart_hub_tests::{Backend, World};
 use counterpart_test_support::programs::{Program, program};
+use serde_json::json;
 use std::fs::File;
 use std::process::{Command, Stdio};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpStream;
 
 /// Starts a hub, to which requests go from now on. Also returns what it has logged until it listens.
 fn serve(world: &mut World, flags: &[&str]) -> (Program, String) {
@@ -24,6 +31,29 @@ async fn a_hub_warns_unless_its_backends_are_closed() {
         let has_warning = log.lines().any(|line| line.contains("WARN") && line.contains("--closed-backends"));
         assert_eq!(has_warning, flags.is_empty(), "{log}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_shutdown_ends_watches_and_waits_for_other_responses() {
+    let mut world = World::without_hub().await;
+    let endless = || std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()));
+    let plane = Backend::serve(Router::new().route("/clusters/a/api", axum::routing::get(endless))).await;
+    std::fs::write(&world.kubeconfig, kubeconfig(&json!({ "server": plane.url }), &json!({ "token": "own" }))).unwrap();
+    let (hub, _) = serve(&mut world, &[]);
+    let open = async |query: &str| {
+        let mut stream = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
+        let head = format!("GET /clusters/a/api?{query} HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n");
+        stream.write_all(head.as_bytes()).await.unwrap();
+        let response = read_until(&mut stream, "\r\n\r\n").await;
+        assert!(response.contains("x-accel-buffering: no"), "{response}");
+        stream
+    };
+    let (mut watch, list) = (open("limit=1&watch=true").await, open("watch=false").await);
+    assert!(Command::new("sh").args(["-c", &format!("kill {}", hub.id())]).status().unwrap().success());
+    assert!(watch.read_u8().await.is_err());
+    let log = std::fs::read_to_string(world.folder.path().join("log")).unwrap();
+    assert!(!log.contains("shutdown timeout"), "{log}");
+    assert_eq!(list.try_read(&mut [0]).unwrap_err().kind(), std::io::ErrorKind::WouldBlock);
 }
 
 #[tokio::test(flavor = "multi_thread")]

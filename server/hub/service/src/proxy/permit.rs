@@ -40,6 +40,11 @@ impl Permit {
     /// For exchanges whose access the hub does not decide.
     pub(crate) const UNLIMITED: Self = Self(None);
 
+    /// A permit that lasts as long as this sender.
+    pub(crate) fn held_by(sender: &watch::Sender<()>) -> Self {
+        Self(Some(sender.subscribe()))
+    }
+
     /// A permit for a caller whose access has just been confirmed. The checks stop when its last clone is dropped.
     pub(crate) fn renewed<F>(renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
     where

@@ -6,7 +6,7 @@
 mod request;
 mod shards;
 
-use self::request::{Route, credentials, keep_known_fields};
+use self::request::{Route, credentials, is_watch, keep_known_fields};
 use self::shards::ShardList;
 use super::permit::Permit;
 use super::shares::Shares;
@@ -43,6 +43,8 @@ pub(crate) struct PassThrough {
     open_by_token: Shares,
     /// Keeps the tokens themselves out of the shares.
     hasher: RandomState,
+    /// Ends when the shutdown begins. A watch would hold that up, and its client resumes it at another replica.
+    watch_permit: Permit,
 }
 
 /// How a server is verified.
@@ -61,7 +63,7 @@ struct Refusal {
 }
 
 impl PassThrough {
-    pub(crate) fn new(plane: ControlPlane, settings: &Settings, options: &Options) -> Self {
+    pub(crate) fn new(plane: ControlPlane, watch_permit: Permit, settings: &Settings, options: &Options) -> Self {
         Self {
             shards: ShardList::new(plane.clone()),
             plane,
@@ -70,6 +72,7 @@ impl PassThrough {
             open: Shares::new(open_places(settings, options)),
             open_by_token: Shares::new(options.provider_requests),
             hasher: RandomState::new(),
+            watch_permit,
         }
     }
 
@@ -93,7 +96,9 @@ impl PassThrough {
             headers.insert(AUTHORIZATION, authorization);
         };
         let transport = self.transport(&config).map_err(|error| unavailable(&error))?;
-        Ok(transport.pass(request, Passage { target, places, permit: Permit::UNLIMITED }, prepare).await?)
+        let is_resumable = request.method().is_safe() && is_watch(request.uri());
+        let permit = if is_resumable { self.watch_permit.clone() } else { Permit::UNLIMITED };
+        Ok(transport.pass(request, Passage { target, places, permit }, prepare).await?)
     }
 
     /// The address of the server that gets a request, and how to verify it.

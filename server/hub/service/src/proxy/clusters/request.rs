@@ -69,6 +69,11 @@ impl Route {
     }
 }
 
+pub(super) fn is_watch(uri: &Uri) -> bool {
+    let value = uri.query().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("watch="));
+    value.is_some_and(|value| value != "0" && !value.eq_ignore_ascii_case("false"))
+}
+
 /// The value of `Authorization` for the control plane.
 pub(super) fn credentials(headers: &HeaderMap) -> Result<HeaderValue, Refusal> {
     // If these were only dropped, `kubectl --as` would act with all rights of the caller.

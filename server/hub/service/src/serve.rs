@@ -76,6 +76,13 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let passed_watches = watch::Sender::new(());
     let pass_through = PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings, &options);
     let front = Front::new(service, pass_through, &settings, &options);
+    if [&options.public_url, &settings.provider_server_url].into_iter().flatten().any(|url| url.starts_with("http://"))
+    {
+        tracing::warn!(
+            "kubeconfigs for an `http://` address have the token in their server URL, since kubectl sends none \
+             without TLS; use `https://` in --public-url and --provider-server-url"
+        );
+    }
     let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url).with_options(&options).await?;
     let candidate = Candidate::new(&plane);
     let monitor = Monitor::new(catalogue.clone(), candidate.clone());

@@ -34,6 +34,15 @@ async fn a_hub_warns_unless_its_backends_are_closed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_hub_without_tls_warns_about_tokens_in_addresses() {
+    let mut world = World::without_hub().await;
+    for (url, has_warning) in [("http://127.0.0.1:1", true), ("https://127.0.0.1:1", false)] {
+        let (_hub, log) = serve(&mut world, &["--public-url", url]);
+        assert_eq!(log.contains("the token in their server URL"), has_warning, "{log}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_shutdown_ends_watches_and_waits_for_other_responses() {
     let mut world = World::without_hub().await;
     let endless = || std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()));

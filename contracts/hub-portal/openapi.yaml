@@ -147,6 +147,9 @@ components:
       required: [id]
       properties:
         id: { description: 'The server is `/clusters/<id>` at the hub.', type: string }
+        authority:
+          description: The `certificate-authority-data` of the hub's public address, if it has a private authority.
+          type: string
         login: { $ref: '#/components/schemas/Login' }
     Login:
       description: A public OpenID Connect client, with which a credential plugin gets tokens.

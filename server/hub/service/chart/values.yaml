@@ -16,7 +16,7 @@ kubeconfig:
 
 # The address at which users reach the hub, such as https://hub.example.com. The Ingress needs it.
 publicUrl: ""
-# PEM of a private authority that verifies it, for `providers.throughHub`: --set-file publicAuthority=ca.pem
+# PEM of a private authority that verifies it, for kubeconfigs: --set-file publicAuthority=ca.pem
 publicAuthority: ""
 # The beginning of the `type` of problems, such as https://docs.example.org/problems/.
 problemTypeBase: ""

@@ -36,7 +36,7 @@ function renderKinds() {
 const download = (credentials) => attempt("kubeconfig", async () => {
   const { org, workspace } = session;
   const path = `/api/portal/orgs/${encodeURIComponent(org)}/workspaces/${encodeURIComponent(workspace)}/cluster`;
-  const { id, login } = await request("GET", path);
+  const { id, authority, login } = await request("GET", path);
   const [server, user] = [new URL(`/clusters/${id}`, location.origin), credentials(login)];
   // Without TLS, kubectl ignores the user. The hub then takes the token as the password in the address.
   if (!hasTls) Object.assign(server, { username: "user", password: user.token });
@@ -46,7 +46,7 @@ const download = (credentials) => attempt("kubeconfig", async () => {
     "apiVersion": "v1",
     "kind": "Config",
     "current-context": name,
-    "clusters": [{ name, cluster: { server: server.href } }],
+    "clusters": [{ name, cluster: { "server": server.href, "certificate-authority-data": authority } }],
     "contexts": [{ name, context: { cluster: name, user: name } }],
     "users": [{ name, user }],
   };

@@ -60,9 +60,9 @@ COUNTERPART_CLOSED_BACKENDS: "true"
 {{- if $providers.throughHub }}
 {{- $_ := required "set publicUrl, which providers.throughHub puts into kubeconfigs" .Values.publicUrl }}
 COUNTERPART_KUBECONFIGS_THROUGH_HUB: "true"
+{{- end }}
 {{- if .Values.publicAuthority }}
 COUNTERPART_PUBLIC_CA_FILE: /etc/counterpart/public-ca.pem
-{{- end }}
 {{- end }}
 {{- if $providers.hosts }}
 COUNTERPART_PROVIDER_HOSTS: {{ join "," $providers.hosts | quote }}

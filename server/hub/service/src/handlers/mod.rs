@@ -14,6 +14,7 @@ use crate::catalogue::{Catalogue, Loading};
 use crate::enablement::{Bindings, RecentBindings, bindings_of};
 use crate::mcp::Gateway;
 use crate::provider_tokens::ProviderTokens;
+use crate::provision::{authority_data, public_authority};
 use crate::proxy::{ACCESS_ENDED, Forwarder, Renewal};
 use crate::public_address::PublicAddress;
 use crate::settings::{Options, Settings};
@@ -48,6 +49,8 @@ pub(crate) struct Handlers {
     mcp: Gateway,
     sign_in: SignInFlow,
     public_address: PublicAddress,
+    /// For the kubeconfigs of users.
+    authority_data: Option<String>,
     verifier: TokenVerifier,
     renewal: Renewal,
     closed_backends: bool,
@@ -71,6 +74,7 @@ impl Handlers {
             mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
             sign_in: SignInFlow::new(settings, options, verifier.clone())?,
             public_address: PublicAddress::new(options.public_url.clone()),
+            authority_data: public_authority(options)?.as_deref().map(authority_data),
             renewal: Renewal { interval: options.access_check_interval, lifetime: options.access_lifetime },
             closed_backends: options.closed_backends,
             verifier,

@@ -54,7 +54,8 @@ impl Portal for Handlers {
         let Verdict::Allowed(tenant) = verdict.map_err(failure::<DescribeClusterError>)? else {
             return Err(stranger().into());
         };
-        Ok(DescribeClusterResponse::Ok(Cluster { id: tenant.cluster, login: self.sign_in.kubectl_login().await }))
+        let login = self.sign_in.kubectl_login().await;
+        Ok(DescribeClusterResponse::Ok(Cluster { id: tenant.cluster, authority: self.authority_data.clone(), login }))
     }
 }
 

@@ -19,9 +19,19 @@ impl HubAddress {
     pub(super) fn new(options: &Options) -> Result<Self, Failure> {
         let url =
             options.public_url.clone().ok_or_else(|| Failure::new("`kubeconfigs_through_hub` needs `public_url`"))?;
-        let certificates = options.public_ca_file.as_deref().map(read_authorities).transpose()?;
-        Ok(Self { url, authority: certificates.map(|all| all.iter().map(|one| one.as_ref().to_vec()).collect()) })
+        Ok(Self { url, authority: public_authority(options)? })
     }
+}
+
+/// The certificates that verify the public URL, in DER.
+pub(crate) fn public_authority(options: &Options) -> Result<Option<Vec<Vec<u8>>>, Failure> {
+    let certificates = options.public_ca_file.as_deref().map(read_authorities).transpose()?;
+    Ok(certificates.map(|all| all.iter().map(|one| one.as_ref().to_vec()).collect()))
+}
+
+/// The value of `certificate-authority-data`.
+pub(crate) fn authority_data(certificates: &[Vec<u8>]) -> String {
+    STANDARD.encode(certificates.iter().map(|certificate| pem(certificate)).collect::<String>())
 }
 
 /// Returns the file as JSON, which is valid YAML.
@@ -33,8 +43,7 @@ pub(super) fn text(server: &str, certificate_authority: Option<&[Vec<u8>]>, toke
     };
     let mut cluster = json!({ "server": server });
     if let Some(certificates) = certificate_authority {
-        let certificates: String = certificates.iter().map(|certificate| pem(certificate)).collect();
-        cluster["certificate-authority-data"] = STANDARD.encode(certificates).into();
+        cluster["certificate-authority-data"] = authority_data(certificates).into();
     }
     let file = json!({
         "apiVersion": "v1",

@@ -13,6 +13,7 @@ mod token_export;
 mod usage;
 
 pub(crate) use self::account::TOKEN_SECRET;
+pub(crate) use self::kubeconfig::{authority_data, public_authority};
 
 use self::account::Account;
 use self::controller::WatchedTokens;

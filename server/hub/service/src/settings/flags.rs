@@ -69,8 +69,8 @@ pub(crate) struct OptionFlags {
     /// Name the public URL in the kubeconfigs of providers, so that they need not reach the control plane
     #[arg(long, env = "COUNTERPART_KUBECONFIGS_THROUGH_HUB")]
     pub(super) kubeconfigs_through_hub: bool,
-    /// PEM file with the authority that verifies the public URL, for these kubeconfigs [default: those of each provider's
-    /// system]
+    /// PEM file with the authority that verifies the public URL, for these kubeconfigs and those from the portal
+    /// [default: those of each client's system]
     #[arg(long, env = "COUNTERPART_PUBLIC_CA_FILE", value_name = "FILE")]
     pub(super) public_ca_file: Option<String>,
     /// Client at the OpenID Connect issuer with which the portal signs users in [default: the audience]

@@ -46,7 +46,7 @@ pub struct Options {
     /// Whether the kubeconfigs of providers name [`public_url`](Self::public_url), which must then be set, instead of
     /// the control plane.
     pub kubeconfigs_through_hub: bool,
-    /// A PEM file with the authorities that verify this address. `None` leaves it to the system of each provider.
+    /// A PEM file with the authorities that verify this address. `None` leaves it to the system of each client.
     pub public_ca_file: Option<PathBuf>,
     /// The pause between two checks of the access of an open request. A token is accepted for 30 seconds after its
     /// expiry, and an answer of the control plane is used for 5 seconds.

@@ -44,15 +44,13 @@ impl ServeFlags {
 
     fn check_server_of_providers(&self) -> Result<(), String> {
         const THROUGH_HUB: &str = "COUNTERPART_KUBECONFIGS_THROUGH_HUB (--kubeconfigs-through-hub)";
-        let OptionFlags { kubeconfigs_through_hub, public_url, public_ca_file, .. } = &self.options;
+        let OptionFlags { kubeconfigs_through_hub, public_url, .. } = &self.options;
         if *kubeconfigs_through_hub && public_url.is_none() {
             Err(format!("{THROUGH_HUB} needs COUNTERPART_PUBLIC_URL (--public-url)"))
         } else if *kubeconfigs_through_hub && self.provider_server_url.is_some() {
             Err(format!(
                 "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server of providers; remove one"
             ))
-        } else if !kubeconfigs_through_hub && public_ca_file.is_some() {
-            Err(format!("COUNTERPART_PUBLIC_CA_FILE needs {THROUGH_HUB}"))
         } else {
             Ok(())
         }
@@ -195,7 +193,6 @@ mod tests {
             ("pod_kubeconfig = 'cluster'", "POD_NAMESPACE"),
             ("kubeconfigs_through_hub = true", "PUBLIC_URL"),
             ("kubeconfigs_through_hub = true\npublic_url = 'http://a'\nprovider_server_url = 'http://b'", "remove one"),
-            ("public_ca_file = 'ca.pem'", "THROUGH_HUB"),
         ] {
             let invalid = settings(&format!("kubeconfig = 'admin'\njwt_issuer = 'https://id.example'\n{line}"));
             assert!(invalid.unwrap_err().contains(name), "{line}");

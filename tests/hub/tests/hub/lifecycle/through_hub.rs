@@ -3,7 +3,7 @@
 use super::{GROUP, Platform, SHOP};
 use crate::clusters::{admin_token, kubeconfig};
 use crate::forwarding::SecureBackend;
-use counterpart_hub_tests::{World, eventually};
+use counterpart_hub_tests::{World, eventually, token};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
@@ -37,6 +37,9 @@ async fn a_provider_and_kubectl_only_need_the_address_of_the_hub() {
     let _provider = platform.start_provider_with(&format!("--hub-url {} --hub-ca-file hub-ca.pem", front.url)).await;
     platform.add_tenant().await;
     platform.enable().await;
+    let for_user = platform.world.get("/api/portal/orgs/acme/workspaces/shop/cluster", Some(&token("ada"))).await;
+    let expected = minted["clusters"][0]["cluster"]["certificate-authority-data"].as_str().unwrap();
+    assert_eq!(for_user.json()["authority"], expected);
     platform.greet("v1alpha1", "Grace").await;
     platform.wait_for_backend(&["Grace"]).await;
     assert!(platform.kubectl(SHOP, &format!("api-resources --api-group {GROUP}")).await.contains("greetings"));

@@ -80,7 +80,8 @@ struct ServeFlags {
     /// kubeconfig
     #[arg(long, env = "KEDGE_HUB_URL", hide_env_values = true, value_name = "URL")]
     hub_url: Option<String>,
-    /// Certificates of the hub's authority, as PEM [default: those of the system, or of SSL_CERT_FILE]
+    /// Certificates of the hub's authority, as PEM [default: those of the system, or of SSL_CERT_FILE]. Without it,
+    /// that of the kubeconfig is trusted too, if its server is the hub
     #[arg(long, env = "KEDGE_HUB_CA_FILE", value_name = "FILE")]
     hub_ca_file: Option<PathBuf>,
     /// Do not verify the certificate of the hub. Only for development

@@ -6,7 +6,7 @@ use hub_v2::client::Client;
 use hub_v2::counterpart::client::ReqwestTransport;
 use hub_v2::operations::HeartbeatProviderRequest;
 use hub_v2::types::{Heartbeat, ProviderName};
-use reqwest::Certificate;
+use reqwest::{Certificate, Url};
 use secrecy::{ExposeSecret, SecretString};
 use std::fmt;
 use std::path::Path;
@@ -42,6 +42,7 @@ enum Trust {
 
 impl Hub {
     /// A hub at this base URL. For `https`, the authorities of the system are trusted, or those of `SSL_CERT_FILE`.
+    /// If the server of the kubeconfig has the same origin, its authority is trusted too.
     pub fn new(url: &str) -> Self {
         Self { url: url.to_owned(), token: None, trust: Trust::System }
     }
@@ -67,10 +68,12 @@ impl Hub {
         Self { trust: Trust::Anybody, ..self }
     }
 
-    fn transport(&self) -> Result<ReqwestTransport, Error> {
+    /// `of_kubeconfig` are certificates in DER that add to those of the system.
+    fn transport(&self, of_kubeconfig: &[Vec<u8>]) -> Result<ReqwestTransport, Error> {
         let builder = reqwest::Client::builder();
         let builder = match &self.trust {
-            Trust::System => return Ok(ReqwestTransport::new(&self.url)),
+            Trust::System if of_kubeconfig.is_empty() => return Ok(ReqwestTransport::new(&self.url)),
+            Trust::System => builder.tls_certs_merge(of_kubeconfig.iter().flat_map(|der| Certificate::from_der(der))),
             Trust::Authorities(certificates) => builder.tls_certs_only(certificates.clone()),
             Trust::Anybody => {
                 tracing::warn!("the certificate of the hub is not verified");
@@ -97,9 +100,15 @@ impl Provider {
         let name = name.map_err(|error| Error::invalid(format_args!("the name `{}`", self.name()), error))?;
         let body = Heartbeat { version: self.0.entry.spec.version.clone(), status: Some("serving".to_owned()) };
         let request = HeartbeatProviderRequest { name, body };
-        let transport = hub.transport()?;
+        let mut authority = self.authority_for(&hub).unwrap_or_default();
+        let mut transport = hub.transport(&authority)?;
         let mut retry = FIRST_RETRY;
         loop {
+            // The kubeconfig may appear or change at any time.
+            if let Some(present) = self.authority_for(&hub).filter(|present| *present != authority) {
+                transport = hub.transport(&present)?;
+                authority = present;
+            }
             let tokens: Vec<_> = hub.token.iter().cloned().chain(self.token()).collect();
             let pause = match send(&transport, &request, &tokens).await {
                 Ok(()) => {
@@ -119,6 +128,13 @@ impl Provider {
             }
         }
     }
+
+    /// The certificates in the kubeconfig, if its server is this hub.
+    fn authority_for(&self, hub: &Hub) -> Option<Vec<Vec<u8>>> {
+        let config = self.plane().ok()?.config_without_credentials()?;
+        let (server, hub) = (Url::parse(&config.cluster_url.to_string()).ok()?, Url::parse(&hub.url).ok()?);
+        (server.origin() == hub.origin()).then(|| config.root_cert.unwrap_or_default())
+    }
 }
 
 /// Tries one token after the other, while the hub rejects them.
@@ -133,6 +149,9 @@ async fn send(
         let outcome = timeout(TIMEOUT, client.heartbeat_provider(request)).await;
         let Err(error) = outcome.map_err(|_| "the hub does not respond")? else { return Ok(()) };
         failure = error_text(&error);
+        if failure.contains("invalid peer certificate") {
+            failure.push_str("; name a private authority of the hub in --hub-ca-file (KEDGE_HUB_CA_FILE)");
+        }
         if !error.status().is_some_and(|status| matches!(status.as_u16(), 401 | 403)) {
             break;
         }

@@ -34,7 +34,7 @@ async fn a_provider_and_kubectl_only_need_the_address_of_the_hub() {
     let minted: Value = serde_json::from_str(&platform.read("provider.kubeconfig")).unwrap();
     let id = platform.world.provision("quickstart").await.cluster;
     assert_eq!(minted["clusters"][0]["cluster"]["server"], format!("{}/clusters/{id}", front.url));
-    let _provider = platform.start_provider_with(&format!("--hub-url {} --hub-ca-file hub-ca.pem", front.url)).await;
+    let _provider = platform.start_provider_with(&format!("--hub-url {}", front.url)).await;
     platform.add_tenant().await;
     platform.enable().await;
     let for_user = platform.world.get("/api/portal/orgs/acme/workspaces/shop/cluster", Some(&token("ada"))).await;

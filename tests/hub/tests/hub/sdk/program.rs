@@ -103,6 +103,7 @@ async fn without_arguments_and_kubeconfig_it_serves_pages_and_sends_heartbeats()
         let connection = tokio::time::timeout(super::PATIENCE, hub.next_connection(is_trusted)).await.unwrap();
         let expected = ["POST /api/providers/other/heartbeat ", "authorization: Bearer hub-token\r\n"];
         assert_eq!(expected.iter().all(|part| connection.contains(part)), is_trusted, "{variable}: {connection}");
+        eventually("a refusal names the flag", async || is_trusted || provider.log().contains("--hub-ca-file")).await;
 
         for (path, status, text) in [
             ("/", 200, "<"),

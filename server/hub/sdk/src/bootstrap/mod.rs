@@ -11,7 +11,7 @@ use counterpart_hub_protocol::kinds::{
 };
 use counterpart_hub_protocol::{create_if_missing, if_found, is_unavailable, open_backend_warning};
 use hub_crds::CatalogEntry;
-use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding};
+use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding, Subject};
 use kube::api::{DeleteParams, Patch, PatchParams};
 use kube::{Api, Resource, ResourceExt};
 use serde::de::DeserializeOwned;
@@ -153,7 +153,10 @@ impl Provider {
             progress.warn(export::settle_claims(declared, &export));
             self.create_slice(&export).await?;
             progress.done("APIExportEndpointSlice", &declared.name);
-            progress.done("ClusterRoleBinding", &self.apply_bind_grant(&declared.name).await?);
+            let grant = format!("kedge:providers:bind:{}", declared.name);
+            progress.warn(self.withdrawn_grants(&grant).await?);
+            self.apply_bind_grant(&grant, &declared.name).await?;
+            progress.done("ClusterRoleBinding", &grant);
         }
         self.apply::<CatalogEntry>(self.name(), json!(entry)).await?;
         progress.done("CatalogEntry", self.name());
@@ -193,22 +196,32 @@ impl Provider {
         Ok(())
     }
 
-    /// Returns the name of the role and of its binding.
-    async fn apply_bind_grant(&self, export: &str) -> Result<String, Error> {
-        let name = format!("kedge:providers:bind:{export}");
+    /// A warning for each subject that the grant has now and will lose, since its list is replaced as a whole.
+    async fn withdrawn_grants(&self, name: &str) -> Result<Vec<String>, Error> {
+        let present = if_found(Api::<ClusterRoleBinding>::all(self.own_workspace()).get(name).await)?;
+        let mut subjects = present.and_then(|binding| binding.subjects).unwrap_or_default();
+        subjects.retain(|subject| subject.kind != "Group" || !self.0.manifest.bind_groups.contains(&subject.name));
+        let describe = |Subject { kind, name: subject, .. }| {
+            format!("{kind} `{subject}` loses the right to bind the API: {name} only keeps the groups in --bind-groups")
+        };
+        Ok(subjects.into_iter().map(describe).collect())
+    }
+
+    /// `name` is that of the role and of its binding.
+    async fn apply_bind_grant(&self, name: &str, export: &str) -> Result<(), Error> {
         let permission = json!({
             "apiGroups": ["apis.kcp.io"],
             "resources": ["apiexports"],
             "resourceNames": [export],
             "verbs": ["bind"],
         });
-        self.apply::<ClusterRole>(&name, json!({ "rules": [permission] })).await?;
+        self.apply::<ClusterRole>(name, json!({ "rules": [permission] })).await?;
         let groups = self.0.manifest.bind_groups.iter();
         let subjects: Vec<_> =
             groups.map(|group| json!({ "apiGroup": RBAC, "kind": "Group", "name": group })).collect();
         let role = json!({ "apiGroup": RBAC, "kind": "ClusterRole", "name": name });
-        self.apply::<ClusterRoleBinding>(&name, json!({ "roleRef": role, "subjects": subjects })).await?;
-        Ok(name)
+        self.apply::<ClusterRoleBinding>(name, json!({ "roleRef": role, "subjects": subjects })).await?;
+        Ok(())
     }
 
     async fn apply<K>(&self, name: &str, mut object: Value) -> Result<K, Error>

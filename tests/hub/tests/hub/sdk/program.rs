@@ -232,3 +232,19 @@ async fn init_warns_about_a_backend_without_public_paths() {
         assert!(output.status.success() && log.matches("lists no public paths").count() == warnings, "{log}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn init_names_the_groups_that_lose_their_grant() {
+    let world = World::start().await;
+    let access = world.provision("quickstart").await;
+    for (groups, warnings) in [("a,b", 0), ("a", 1)] {
+        let mut command = quickstart();
+        command.args(["init", "--bind-groups", groups]).env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig);
+        let log = String::from_utf8(run(command).await.stderr).unwrap();
+        assert_eq!(
+            ["loses the right", "Group `b` loses"].map(|text| log.matches(text).count()),
+            [warnings; 2],
+            "{log}"
+        );
+    }
+}

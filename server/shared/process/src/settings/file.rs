@@ -101,7 +101,12 @@ fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg,
     let parsed = flag.get_value_parser().type_id();
     let is_text = parsed == TypeId::of::<String>() || parsed == TypeId::of::<PathBuf>();
     match occurrences(flag, value).iter().find(|value| is_text && (value.is_array() || value.is_table())) {
-        Some(value) => Err(format!("`{key}` has the invalid type {}; expected a string", value.type_str())),
+        Some(value) => {
+            // The program splits such a list itself, so only the help tells.
+            let is_list = flag.get_help().is_some_and(|help| help.to_string().contains("separated by commas"));
+            let hint = if is_list { ", with the items separated by commas" } else { "" };
+            Err(format!("`{key}` has the invalid type {}; expected a string{hint}", value.type_str()))
+        }
         None => Ok(flag),
     }
 }

@@ -58,8 +58,8 @@ pub(crate) struct OptionFlags {
     /// Address at which users reach the hub, such as `https://hub.example.com` [default: that of each request]
     #[arg(long, env = "COUNTERPART_PUBLIC_URL", value_name = "URL")]
     pub(super) public_url: Option<String>,
-    /// Beginning of the `type` of each problem, to which its code is appended, such as the address of your documentation
-    /// [default: `https://errors.example.com/`]
+    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`, such as the address of
+    /// your documentation [default: `https://errors.example.com/`]
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
     /// Refuse all requests without a token to a backend whose catalogue entry lists no public paths. Recommended; without

@@ -24,7 +24,7 @@ impl ProblemTypeBase {
             return Ok(Self(value.to_owned()));
         }
         Err("COUNTERPART_PROBLEM_TYPE_BASE (--problem-type-base) must be a URI that ends with `/`, `#`, `:` or `=`, such as \
-             `https://docs.example.org/problems/`; the code of each problem is appended to it"
+             `https://docs.example.org/problems/`; the code of each problem is appended to it, with `-` for `_`"
             .to_owned())
     }
 

@@ -3,7 +3,7 @@
 use super::{GROUP, Platform, SHOP};
 use crate::clusters::{admin_token, kubeconfig};
 use crate::forwarding::SecureBackend;
-use counterpart_hub_tests::{World, eventually, token};
+use counterpart_hub_tests::{ENTRIES, World, eventually, token};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
@@ -35,6 +35,11 @@ async fn a_provider_and_kubectl_only_need_the_address_of_the_hub() {
     let id = platform.world.provision("quickstart").await.cluster;
     assert_eq!(minted["clusters"][0]["cluster"]["server"], format!("{}/clusters/{id}", front.url));
     let _provider = platform.start_provider_with(&format!("--hub-url {}", front.url)).await;
+    let entry = format!("/clusters/{id}{ENTRIES}/quickstart");
+    eventually("a heartbeat arrives with the authority of the kubeconfig", async || {
+        platform.world.admin.get(&entry).await.is_some_and(|entry| entry["status"]["reportedVersion"].is_string())
+    })
+    .await;
     platform.add_tenant().await;
     platform.enable().await;
     let for_user = platform.world.get("/api/portal/orgs/acme/workspaces/shop/cluster", Some(&token("ada"))).await;

@@ -50,6 +50,9 @@ object! {
     pub struct Cluster, open {
         /// The server is `/clusters/<id>` at the hub.
         pub id: String = required "id" string,
+        /// The `certificate-authority-data` of the hub's public address, if it has a private
+        /// authority.
+        pub authority: Option<String> = optional "authority" string_if,
         pub login: Option<Login> = optional "login" value_if,
     }
 }

@@ -6,6 +6,7 @@
 
 use crate::errors::{invalid_uri, is_tls_failure};
 use crate::kubeconfig::{InvalidKubeconfig, has_credentials, is_same_access, read_kubeconfig};
+use crate::pace::{WatchPace, is_watch};
 use http::{Method, Request, Response, StatusCode};
 use kube::client::Body;
 use kube::config::AuthInfo;
@@ -68,10 +69,17 @@ impl Connection {
 
     /// A client whose requests have a path in front of their own.
     pub(crate) fn client(self: &Arc<Self>, target: Target, prefix: String) -> Client {
-        let connection = self.clone();
+        let (connection, pace) = (self.clone(), WatchPace::default());
         let service = tower::service_fn(move |request: Request<Body>| {
             let (connection, target, request) = (connection.clone(), target.clone(), with_prefix(request, &prefix));
-            async move { connection.send(&target, request?).await }
+            let pace = pace.clone();
+            async move {
+                let request = request?;
+                if is_watch(request.uri()) {
+                    pace.wait_for_turn().await;
+                }
+                connection.send(&target, request).await
+            }
         });
         Client::new(service, "default")
     }

@@ -22,6 +22,7 @@ mod endpoints;
 mod errors;
 pub mod kinds;
 mod kubeconfig;
+mod pace;
 mod pass_through;
 mod public_paths;
 pub mod token;

@@ -9,6 +9,7 @@ use crate::sdk::{GROUP, KCP, SHOP, init};
 use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, World, eventually, token};
 use http::StatusCode;
 use serde_json::{Value, json};
+use std::time::{Duration, Instant};
 
 const UNREADABLE: &str = "counterpart_hub_unreadable_shards";
 const BANK: (&str, &str) = ("acme", "bank");
@@ -97,6 +98,22 @@ async fn a_replica_starts_without_a_shard_that_refuses() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_replica_starts_without_a_shard_that_hangs() {
     check_start_after(|shards| shards.hang(1)).await;
+}
+
+/// kcp does this to the whole shard of an inactive workspace.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_watch_that_ends_at_once_is_renewed_after_a_pause() {
+    let (world, shards, [_, two]) = sharded_world().await;
+    let start = Instant::now();
+    shards.fail(1, Some(200));
+    eventually("the watch is renewed", async || shards.failed_requests("catalogentries") >= 6).await;
+    // A slow machine only adds to the pauses.
+    assert!(start.elapsed() >= Duration::from_secs(1), "six requests within {:?}", start.elapsed());
+    assert_eq!(metric(&world, UNREADABLE).await, Some(0), "the watch goes on without a new list");
+
+    rename(&two, "meanwhile").await;
+    shards.fail(1, None);
+    wait_for_name(&world, "two", "meanwhile").await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -18,6 +18,7 @@ use hyper_util::rt::TokioExecutor;
 use serde_json::{Value, json};
 use std::collections::HashMap;
 use std::convert::Infallible;
+use std::sync::Mutex;
 use tokio::net::TcpListener;
 use tokio::sync::{mpsc, watch};
 
@@ -45,6 +46,8 @@ struct Layout {
     /// The shards of logical clusters. All others are on the first.
     places: HashMap<String, usize>,
     failures: HashMap<Role, Failure>,
+    /// The paths of the requests that got the status of a failure.
+    failed_paths: Mutex<Vec<String>>,
     /// How often the watches of each server have been silenced.
     silences: HashMap<Role, usize>,
 }
@@ -107,6 +110,13 @@ impl Shards {
         self.layout.send_modify(|layout| layout.failures.extend([(Role::Shard(shard), Failure::Hang)]));
     }
 
+    /// The number of requests for this resource that got the status of a failure.
+    pub(crate) fn failed_requests(&self, resource: &str) -> usize {
+        let layout = self.layout.borrow();
+        let paths = layout.failed_paths.lock().unwrap();
+        paths.iter().filter(|path| path.ends_with(resource)).count()
+    }
+
     pub(crate) fn fail_front(&self, status: Option<u16>) {
         self.set_failure(Role::Front, status);
     }
@@ -130,7 +140,10 @@ async fn respond(State(server): State<Server>, request: Request) -> Response {
     let cluster = path.split("/clusters/").nth(1).and_then(|rest| rest.split('/').next()).unwrap_or_default();
     let is_virtual = path.starts_with("/services/");
     match server.failure() {
-        Some(Failure::Status(status)) => return status.into_response(),
+        Some(Failure::Status(status)) => {
+            server.layout.borrow().failed_paths.lock().unwrap().push(path.to_owned());
+            return status.into_response();
+        }
         Some(Failure::Hang) => return std::future::pending().await,
         None => {}
     }

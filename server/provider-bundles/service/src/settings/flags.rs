@@ -54,8 +54,8 @@ pub(crate) struct ServeFlags {
     /// Whether the API is available; with `off`, every operation responds with 501 [default: on]
     #[arg(long, env = "COUNTERPART_PROVIDER_BUNDLES", value_name = "on|off")]
     pub(super) provider_bundles: Option<String>,
-    /// Beginning of the `type` of each problem, to which its code is appended, such as the address of your documentation
-    /// [default: `https://errors.example.com/`]
+    /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`, such as the address of
+    /// your documentation [default: `https://errors.example.com/`]
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
     /// Format of the log on standard error: `text` or `json` [default: text]

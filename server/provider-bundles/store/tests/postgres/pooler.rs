@@ -85,9 +85,10 @@ async fn a_lease_is_lost_to_a_released_server_a_failover_and_a_successor() {
 
 #[tokio::test]
 async fn nothing_is_left_for_the_next_client() {
+    // `SET TRANSACTION` changes the source of `transaction_isolation`, but each transaction resets the value.
     const LEFT: &str = "SELECT name FROM pg_prepared_statements \
                         UNION SELECT name FROM pg_settings WHERE source = 'session' AND name NOT IN \
-                        ('TimeZone', 'DateStyle', 'client_encoding', 'application_name')";
+                        ('TimeZone', 'DateStyle', 'client_encoding', 'application_name', 'transaction_isolation')";
     let Some((store, pooler)) = open(&TestClock::default()).await else { return };
     suite::world::insert(&store, suite::world::new_bundle("shop")).await;
     store.probe().await.expect("probe");

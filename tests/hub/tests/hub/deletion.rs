@@ -124,7 +124,9 @@ async fn deactivate(world: &World, workspace: &str) {
     }
     annotate_cluster(world, workspace, json!("true")).await;
     let bindings = format!("/clusters/{workspace}/apis/apis.kcp.io/v1alpha2/apibindings");
-    eventually("the workspace is inactive", async || world.admin.get(&bindings).await.is_none()).await;
+    // kcp responds with 504 to a request that the deactivation cancels.
+    let is_refused = async || matches!(world.admin.request(Method::GET, &bindings, None).await, (403 | 404, _));
+    eventually("the workspace is inactive", is_refused).await;
 }
 
 async fn wait_for_message(world: &World, provider: &str, text: &str) {

@@ -41,9 +41,11 @@ struct Plan {
 }
 
 impl SpiceDb<Database> {
-    /// Like [`take_over`](Self::take_over), with audit rows. They are committed first, so that a take-over that is
-    /// interrupted has changed nothing without a row.
-    pub async fn take_over_as(&self, agreed: &Comparison, actor: &Actor) -> Result<(), Error> {
+    /// Deletes the relationships that the database lacks, and copies all that it has. Every other copy of the database
+    /// is behind afterwards. Fails if one of them has written since the comparison, which the operator has agreed to.
+    ///
+    /// The audit rows are committed first, so that a take-over that is interrupted has changed nothing without a row.
+    pub async fn take_over(&self, agreed: &Comparison, actor: &Actor) -> Result<(), Error> {
         let plan = self.plan_take_over(agreed).await?;
         let deleted: Vec<String> = plan.surplus.keys().cloned().collect();
         let change = AccessChange::TakeOver { marker: &plan.last.0, deleted: &deleted, added: &plan.missing };
@@ -63,14 +65,6 @@ impl<R: RelationshipLog> SpiceDb<R> {
         let only_in_spicedb = copied.keys().filter(|text| !stored.contains(*text)).cloned().collect();
         let only_in_database = stored.into_iter().filter(|text| !copied.contains_key(text)).collect();
         Ok(Comparison { is_behind, only_in_spicedb, only_in_database, marker })
-    }
-
-    /// Deletes the relationships that the database lacks, and copies all that it has. Every other copy of the database
-    /// is behind afterwards. Fails if one of them has written since the comparison, which the operator has agreed to.
-    pub async fn take_over(&self, agreed: &Comparison) -> Result<(), Error> {
-        let plan = self.plan_take_over(agreed).await?;
-        self.log.announce(&plan.last.0).await?;
-        self.complete_take_over(plan).await
     }
 
     async fn plan_take_over(&self, agreed: &Comparison) -> Result<Plan, Error> {

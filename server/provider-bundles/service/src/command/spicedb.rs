@@ -59,7 +59,7 @@ pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -
             // Connections have to answer their peers while the operator reads.
             tokio::task::spawn_blocking(confirm).await??;
         }
-        spicedb.take_over_as(&comparison, &actor).await.map_err(|error| {
+        spicedb.take_over(&comparison, &actor).await.map_err(|error| {
             Failure::new(format!("the take-over is not complete, and has to be run again: {error}"))
         })?;
         print(&format!("SpiceDB now follows `{location}`\n"))

@@ -5,8 +5,8 @@ use std::sync::atomic::Ordering;
 use counterpart_provider_bundles_tests::spicedb::plain::Answer;
 use counterpart_provider_bundles_tests::spicedb::server::Question;
 use counterpart_relationships::{CheckError, Checker, Decision, Writer};
-use counterpart_spicedb::{Error, SpiceDb};
-use counterpart_store::{CopyProgress, RelationshipLog, Relationships, Sqlite};
+use counterpart_spicedb::{Comparison, Error, Options, SpiceDb};
+use counterpart_store::{Actor, CopyProgress, Database, RelationshipLog, Relationships, Sqlite};
 
 use super::copy::is_stored;
 use super::slow_log::SlowLog;
@@ -25,8 +25,11 @@ async fn assert_behind(replica: &SpiceDb<Sqlite>) {
     assert_eq!(decision, Err(CheckError::Unavailable(Error::BEHIND.to_owned())));
 }
 
-async fn take_over(replica: &SpiceDb<Sqlite>) {
-    replica.take_over(&replica.compare().await.unwrap()).await.unwrap();
+/// Like the operator's command, it has a client of its own.
+async fn take_over(options: &Options, store: &Sqlite, agreed: &Comparison) -> Result<(), Error> {
+    let operator = Actor { subject: "operator:grace".to_owned(), operation: "TakeOverSpiceDb" };
+    let command = SpiceDb::new(options, Database::from(store.clone()), schema())?;
+    command.take_over(agreed, &operator).await
 }
 
 fn stored(object: &str, name: &str, subject: &str) -> Question {
@@ -58,7 +61,7 @@ async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
     assert_eq!((comparison.only_in_spicedb, comparison.only_in_database), (vec![viewer(1)], vec![viewer(2)]));
     assert!(!is_stored(&mut world.server, 2).await && observes(&original, 1).await);
 
-    take_over(&SpiceDb::new(&world.options(), restored, schema()).unwrap()).await;
+    take_over(&world.options(), &restored, &replica.compare().await.unwrap()).await.unwrap();
     assert_eq!(
         [observes(&replica, 0).await, observes(&replica, 1).await, observes(&replica, 2).await],
         [true, false, true]
@@ -93,9 +96,10 @@ async fn a_grant_in_a_copy_is_never_in_force_for_the_original() {
 
     let agreed = original.compare().await.unwrap();
     copy.touch(parsed([viewer(2)])).await.unwrap();
-    assert!(original.take_over(&agreed).await.unwrap_err().to_string().contains("since the comparison"));
+    let outdated = take_over(&world.options(), &world.store, &agreed).await.unwrap_err();
+    assert!(outdated.to_string().contains("since the comparison"));
     assert!(observes(&copy, 2).await);
-    take_over(&original).await;
+    take_over(&world.options(), &world.store, &original.compare().await.unwrap()).await.unwrap();
     assert_eq!(original.check(&ada(), &cloud(1), "observe").await, Ok(Decision::NotHeld));
 }
 
@@ -164,7 +168,7 @@ async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
     assert_eq!((comparison.is_behind, comparison.only_in_spicedb.len()), (false, 1002));
     assert_eq!(comparison.only_in_spicedb[0], "cloud:1#viewer@group:a#member");
 
-    replica.take_over(&comparison).await.unwrap();
+    take_over(&world.options(), &world.store, &comparison).await.unwrap();
     assert!(!replica.compare().await.unwrap().has_differences());
     assert!(observes(&replica, 0).await && !observes(&replica, 1).await);
     assert_eq!(world.server.ask(&order).await, Answer::Yes);
@@ -173,12 +177,13 @@ async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
 #[tokio::test]
 async fn the_spicedb_of_another_installation_is_not_taken_over() {
     let Some(mut world) = World::start().await else { return };
-    let other = Sqlite::open(world.folder.path().join("other.db")).await.unwrap();
-    let other = SpiceDb::new(&world.options().installation("other"), other, schema()).unwrap();
+    let store = Sqlite::open(world.folder.path().join("other.db")).await.unwrap();
+    let options = world.options().installation("other");
+    let other = SpiceDb::new(&options, store.clone(), schema()).unwrap();
     let agreed = other.compare().await.unwrap();
     let owner = SpiceDb::connect(&world.options().installation("owner"), world.store.clone(), schema()).await.unwrap();
     owner.touch(parsed([viewer(1)])).await.unwrap();
-    for error in [other.compare().await.unwrap_err(), other.take_over(&agreed).await.unwrap_err()] {
+    for error in [other.compare().await.unwrap_err(), take_over(&options, &store, &agreed).await.unwrap_err()] {
         assert!(error.to_string().contains("of another database"), "{error}");
     }
     assert!(is_stored(&mut world.server, 1).await);

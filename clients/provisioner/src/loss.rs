@@ -104,7 +104,7 @@ impl Updates {
     }
 }
 
-/// Whether the outputs of a plan state that parts of the resource have vanished. The catalogue cannot overrule that.
+/// Returns whether the plan's outputs report missing parts of the resource. The catalogue cannot override this.
 pub(crate) fn creates_missing(outputs: &Value) -> bool {
     outputs[EFFECT] == CREATES_MISSING
 }

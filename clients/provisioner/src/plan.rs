@@ -38,7 +38,7 @@ pub struct PlannedChange {
     pub effect: Effect,
     /// Whether a loss is stated or suspected. It is false for [`Effect::Unknown`], which may delete data too.
     pub deletes_data: bool,
-    /// Whether the provisioner states that parts of the resource have vanished, and are created again without their data.
+    /// True if the provisioner reports that it will recreate missing parts of the resource, without their data.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub creates_missing: bool,
     /// What the effect needs from the operator, or the absence of a resource that has vanished.
@@ -231,7 +231,7 @@ impl PlannedChange {
         }
     }
 
-    /// Whether the change creates again what has vanished: the resource, or parts of it.
+    /// Returns whether the change recreates a missing resource, or missing parts of one.
     pub(crate) fn replaces_vanished(&self) -> bool {
         self.action != Action::Removed && (self.presence == Presence::Vanished || self.creates_missing)
     }

@@ -12,7 +12,7 @@ use std::process::{Command, Stdio};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-/// Starts a hub, to which requests go from now on. Also returns what it has logged until it listens.
+/// Starts a hub, points `world` at it, and returns it with its start-up log.
 fn serve(world: &mut World, flags: &[&str]) -> (Program, String) {
     let log = world.folder.path().join("log");
     let mut command = Command::new(program("counterpart-hub"));

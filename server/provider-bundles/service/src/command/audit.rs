@@ -80,7 +80,7 @@ async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Uns
     Ok(format_head(&head) + &beginning)
 }
 
-/// Why the `end` of the last archive is not the `anchor` from which the database continues.
+/// Describes the mismatch between the `end` of the last archive and the `anchor` of the database.
 fn explain_gap(end: &AuditHead, anchor: &AuditHead) -> String {
     let (last, archived) = (end.sequence, anchor.sequence);
     match archived.cmp(&last) {
@@ -94,7 +94,7 @@ fn explain_gap(end: &AuditHead, anchor: &AuditHead) -> String {
     }
 }
 
-/// Says why the output does not begin with the row that follows `after`.
+/// Prints a warning if rows after `after` are archived, and therefore missing from the output.
 async fn warn_of_archived(store: &Database, after: i64) -> Result<(), Failure> {
     let archived = store.audit_anchor().await?.sequence;
     if archived > after.max(0) {

@@ -16,7 +16,7 @@ pub(super) fn failure(error: &sqlx::Error) -> StatementError {
     }
 }
 
-/// Whether the session has ended, so that the error says nothing about its statement.
+/// Returns whether the session has ended. In that case, the outcome of the statement is unknown.
 pub(super) fn is_disconnection(error: &sqlx::Error) -> bool {
     match error.as_database_error() {
         Some(database) => database.code().is_some_and(|code| code.starts_with("08") || code.starts_with("57P")),

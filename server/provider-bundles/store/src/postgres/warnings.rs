@@ -1,4 +1,4 @@
-//! Notices the warnings that PostgreSQL sends during a statement.
+//! Captures the warnings that PostgreSQL sends during a statement.
 //!
 //! If an operator cancels a commit that waits for a synchronous standby, PostgreSQL reports success, and only a warning
 //! reveals that the standby lacks the change. sqlx passes warnings to nothing but `tracing`, so a statement that commits

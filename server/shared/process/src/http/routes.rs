@@ -64,6 +64,7 @@ mod tests {
     use super::*;
     use crate::HttpServer;
     use axum::routing::get;
+    use std::time::Duration;
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
     use tokio::net::{TcpListener, TcpStream};
 
@@ -104,5 +105,11 @@ mod tests {
         let cases = [("/", "503 Service Unavailable"), ("/healthz", "alive")];
         check(Router::new(), Limits { requests: 0, ..Limits::default() }, &cases).await;
         check(Router::new(), Limits { header_fields: 1, ..Limits::default() }, &[("/", "431 Request")]).await;
+    }
+
+    #[tokio::test]
+    async fn the_time_for_a_request_may_be_unlimited() {
+        let limits = Limits { request_timeout: Duration::MAX, ..Limits::default() };
+        check(Router::new().fallback(get("mine")), limits, &[("/", "mine")]).await;
     }
 }

@@ -56,6 +56,8 @@ pub(crate) struct Cloud {
     pub(crate) text: Option<&'static str>,
     /// Whether plans have the output `x-effect`.
     pub(crate) states_effects: bool,
+    /// The ID of a disk that has lost parts. Only a plan without placeholders states that.
+    pub(crate) incomplete: Option<&'static str>,
     /// Requests without this `Authorization` get 401.
     pub(crate) authorization: Option<&'static str>,
 }
@@ -122,7 +124,12 @@ impl Cloud {
                 (Some(disk), Some(_)) => format!("{} becomes {spec}", disk.spec),
                 (None, _) => "A new disk.".to_owned(),
             };
-            let effect = if present.is_some() && kept.is_none() { "may-delete-data" } else { "keep-data" };
+            let is_incomplete = change["id"].as_str() == self.incomplete && change["unresolvedFields"] == json!([]);
+            let effect = match (&present, kept) {
+                (Some(_), None) => "may-delete-data",
+                _ if is_incomplete => "creates-missing",
+                _ => "keep-data",
+            };
             let outputs = if self.states_effects { json!({ "x-effect": effect }) } else { Value::Null };
             ("succeeded", self.text.map_or(text, str::to_owned), outputs)
         } else if spec.is_null() {

@@ -102,6 +102,17 @@ fn a_loss_that_only_the_value_of_a_reference_reveals_is_not_applied() {
 }
 
 #[test]
+fn missing_parts_that_only_the_second_plan_reveals_are_not_created() {
+    let site = Site::applied(&["db", "web, protected: true, settings: {peer: '${{ db.host }}'}"]);
+    site.cloud().host = "elsewhere".to_owned();
+    site.cloud().states_effects = true;
+    site.cloud().incomplete = Some("web");
+    site.expect(1, "apply --yes --refresh", "parts of it are gone");
+    site.expect(1, "apply --yes", "pass `--allow-missing`");
+    site.expect(0, "apply --allow-missing", "prod/web: succeeded");
+}
+
+#[test]
 fn under_protection_an_unknown_effect_needs_its_flag_whatever_the_words() {
     for text in [
         "The instance is terminated and a new, empty one is launched",

@@ -94,6 +94,12 @@ pub(super) fn clean_response(headers: &mut HeaderMap) {
     for name in ORIGIN_WIDE {
         headers.remove(name);
     }
+    // nginx in front of the hub obeys these. After `X-Accel-Redirect`, it sends the user's token to any of its locations.
+    let is_command = |name: &HeaderName| name.as_str().starts_with("x-accel-") && name.as_str() != "x-accel-buffering";
+    let commands: Vec<_> = headers.keys().filter(|name| is_command(name)).cloned().collect();
+    for name in commands {
+        headers.remove(name);
+    }
     headers.append(CONTENT_SECURITY_POLICY, SANDBOX);
 }
 
@@ -146,5 +152,17 @@ mod tests {
             ("x-kedge-user", "ada"),
         ];
         assert_eq!(left, expected);
+    }
+
+    #[test]
+    fn providers_only_control_the_buffering_of_nginx() {
+        let mut headers = HeaderMap::new();
+        for name in ["x-accel-redirect", "x-accel-expires", "x-accel-buffering"] {
+            headers.append(name, HeaderValue::from_static("no"));
+        }
+        clean_response(&mut headers);
+        let mut left: Vec<_> = headers.keys().map(HeaderName::as_str).collect();
+        left.sort_unstable();
+        assert_eq!(left, ["content-security-policy", "x-accel-buffering"]);
     }
 }

@@ -3,15 +3,17 @@
 use crate::forwarding::SecureBackend;
 use crate::proxies::read_until;
 use crate::shards::Shards;
+use crate::streams::{assert_cut, send};
 use axum::Router;
 use axum::body::{Body, Bytes};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_hub_tests::{Backend, ENTRIES, Identity, PROVIDERS, World, eventually};
-use http::{Request, Uri};
+use http::{HeaderMap, Request, StatusCode, Uri};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 use tokio_rustls::rustls::server::WebPkiClientVerifier;
@@ -123,6 +125,26 @@ async fn the_watches_of_one_caller_leave_room_for_others() {
     }
     drop(watch);
     eventually("the place is free", async || world.get("/clusters/a/api", Some("ada")).await.status == 200).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_watch_is_cut_when_the_control_plane_refuses_its_repetition() {
+    const STATUSES: [u16; 5] = [200, 503, 410, 200, 403];
+    let mut world = World::without_hub().await;
+    world.options.access_check_interval = Duration::from_millis(10);
+    world.options.access_lifetime = Duration::from_hours(1);
+    let requests = Arc::new(AtomicUsize::new(0));
+    let counter = requests.clone();
+    let respond = move |headers: HeaderMap| {
+        assert_eq!(headers["authorization"], "Bearer ada");
+        let status = StatusCode::from_u16(STATUSES[counter.fetch_add(1, Ordering::Relaxed)]).unwrap();
+        std::future::ready((status, Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>())))
+    };
+    let plane = Backend::serve(Router::new().route("/clusters/a/api", axum::routing::get(respond))).await;
+    restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" })).await;
+    let head = "GET /clusters/a/api?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n";
+    assert_cut(send(&world, head).await).await;
+    assert_eq!(requests.load(Ordering::Relaxed), STATUSES.len());
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -50,7 +50,7 @@ fn bearer(token: &str) -> String {
     format!("Authorization: Bearer {token}")
 }
 
-async fn send(world: &World, request: &str) -> TcpStream {
+pub(crate) async fn send(world: &World, request: &str) -> TcpStream {
     let mut stream = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
     stream.write_all(request.as_bytes()).await.unwrap();
     stream
@@ -88,7 +88,7 @@ async fn assert_open(socket: &mut TcpStream) {
 }
 
 /// The connection closes before the end of the response.
-async fn assert_cut(mut stream: TcpStream) {
+pub(crate) async fn assert_cut(mut stream: TcpStream) {
     let mut rest = Vec::new();
     // A reset counts too.
     let _ = tokio::time::timeout(PATIENCE, stream.read_to_end(&mut rest)).await.unwrap();

@@ -50,10 +50,19 @@ impl Permit {
     where
         F: Future<Output = Access> + Send + 'static,
     {
+        Self::UNLIMITED.and_renewed(renewal, check)
+    }
+
+    /// Like [`renewed`](Self::renewed), but also ends with this permit.
+    pub(super) fn and_renewed<F>(self, renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
+    where
+        F: Future<Output = Access> + Send + 'static,
+    {
         let (sender, receiver) = watch::channel(());
         tokio::spawn(async move {
             tokio::select! {
                 () = sender.closed() => {}
+                () = self.ended() => {}
                 () = renew(renewal, check) => tracing::info!(reason = ACCESS_ENDED, "an open request is ended"),
             }
         });

@@ -2,13 +2,16 @@
 //!
 //! The control plane authenticates and authorizes each of them by the token of the caller. The hub adds nothing of its
 //! own: these connections have no client certificate, and are not those on which the hub itself works.
+//!
+//! kcp authorizes a watch only when it begins, and its client chooses how long it lasts. The hub therefore repeats each
+//! `GET` that stays open, and cuts it when kcp refuses the repetition. A time limit would also end `kubectl get --watch`.
 
 mod request;
 mod shards;
 
 use self::request::{Route, credentials, is_watch, keep_known_fields};
 use self::shards::ShardList;
-use super::permit::Permit;
+use super::permit::{Access, Permit, Renewal};
 use super::shares::Shares;
 use super::transport::{ForwardError, Passage, Transport, tcp_connector};
 use super::{open_places, silence_timeout};
@@ -18,7 +21,7 @@ use axum::body::Body;
 use axum::response::IntoResponse;
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use http::header::{AUTHORIZATION, CONTENT_TYPE, RETRY_AFTER};
-use http::{HeaderMap, HeaderValue, Request, Response, StatusCode, Uri};
+use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, Uri};
 use kube::Config;
 use kube::client::ConfigExt;
 use serde_json::json;
@@ -45,6 +48,7 @@ pub(crate) struct PassThrough {
     hasher: RandomState,
     /// Ends when the shutdown begins. A watch would hold that up, and its client resumes it at another replica.
     watch_permit: Permit,
+    renewal: Renewal,
 }
 
 /// How a server is verified.
@@ -73,6 +77,8 @@ impl PassThrough {
             open_by_token: Shares::new(options.provider_requests),
             hasher: RandomState::new(),
             watch_permit,
+            // A check costs a connection. The watches of the SDK last 20 seconds, and so need none.
+            renewal: Renewal { interval: 3 * options.access_check_interval, lifetime: options.access_lifetime },
         }
     }
 
@@ -90,14 +96,21 @@ impl PassThrough {
         let places = vec![own_place.ok_or(too_many)?, self.open.take("").ok_or(ForwardError::Overloaded)?];
         let config = self.receiver(&route).await?;
         let target = format!("{}{}", config.cluster_url.to_string().trim_end_matches('/'), route.target);
-        let target = target.parse().map_err(|_| Refusal::new(StatusCode::URI_TOO_LONG, "the address is too long"))?;
+        let target: Uri =
+            target.parse().map_err(|_| Refusal::new(StatusCode::URI_TOO_LONG, "the address is too long"))?;
         let prepare = |headers: &mut HeaderMap| {
             keep_known_fields(headers);
-            headers.insert(AUTHORIZATION, authorization);
+            headers.insert(AUTHORIZATION, authorization.clone());
         };
         let transport = self.transport(&config).map_err(|error| unavailable(&error))?;
         let is_resumable = request.method().is_safe() && is_watch(request.uri());
-        let permit = if is_resumable { self.watch_permit.clone() } else { Permit::UNLIMITED };
+        let mut permit = if is_resumable { self.watch_permit.clone() } else { Permit::UNLIMITED };
+        // `is_watch` does not know every spelling, such as `/watch/` in the path.
+        if request.method() == Method::GET {
+            let (transport, target, authorization) = (transport.clone(), target.clone(), authorization.clone());
+            let check = move || Box::pin(check_access(transport.clone(), target.clone(), authorization.clone()));
+            permit = permit.and_renewed(self.renewal, check);
+        }
         Ok(transport.pass(request, Passage { target, places, permit }, prepare).await?)
     }
 
@@ -182,6 +195,18 @@ impl From<ForwardError> for Refusal {
                 Self::new(StatusCode::TOO_MANY_REQUESTS, "too many requests to the control plane are open")
             }
         }
+    }
+}
+
+/// Repeats a `GET`, and drops its response unread.
+async fn check_access(transport: Transport, target: Uri, authorization: HeaderValue) -> Access {
+    let request = Request::get(target).header(AUTHORIZATION, authorization).body(Body::empty());
+    let Ok(request) = request else { return Access::Unknown };
+    match transport.client.request(request).await.map(|response| response.status().as_u16()) {
+        Ok(401 | 403 | 404) => Access::Denied,
+        Ok(429 | 500..) | Err(_) => Access::Unknown,
+        // Other errors, such as 410 for an old version, come after the authorization.
+        Ok(_) => Access::Confirmed,
     }
 }
 

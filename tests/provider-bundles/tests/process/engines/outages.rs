@@ -66,6 +66,12 @@ async fn without_postgres_requests_fail_until_it_returns() {
         recovers_to(&ada, &id, 200).await;
         recovers_to(&eve, &id, 403).await;
         ada.create(BUNDLES, bundle("later", 0)).await;
+
+        let refuse = "ALTER TABLE counterpart_bundles.audit_unsealed ADD CHECK (false) NOT VALID";
+        world.postgres().query(world.database_url(), refuse).unwrap();
+        ada.get(BUNDLES).await.check(500, "internal");
+        let log = server.said();
+        assert!(log.contains("the response cannot be completed") && !log.contains("Panic"), "{log}");
         server.stop().await;
         assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
     }

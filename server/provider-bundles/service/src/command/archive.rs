@@ -46,6 +46,7 @@ pub(super) fn run(Flags { database, author, selection, file }: Flags) -> Command
     let actor = author.into_actor("ArchiveAuditLog");
     require_database(&location)?;
     change_database(&location, async |store| {
+        store.check_schema().await?;
         let written = write_archive(store, &selection, &file).await;
         let written = written.map_err(|failure| Failure::new(format!("nothing was archived: {failure}")))?;
         if let Some(extent) = &written {

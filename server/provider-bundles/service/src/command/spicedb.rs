@@ -49,6 +49,7 @@ pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -
     // A mistake in the URL must not create an empty database that SpiceDB then follows.
     require_database(&location)?;
     change_database(&location, async |store| {
+        store.check_schema().await?;
         let spicedb = client(&options, store).await?;
         let comparison = spicedb.compare().await?;
         print(&describe(&comparison))?;

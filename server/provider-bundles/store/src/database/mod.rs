@@ -43,6 +43,14 @@ impl Database {
         }
     }
 
+    /// Fails if [`open_shared`](Self::open_shared) has left an older schema, because an older server has the file open.
+    pub async fn check_schema(&self) -> Result<(), OpenError> {
+        match self {
+            Self::Sqlite(sqlite) => sqlite.check_schema().await,
+            Self::Postgres(_) => Ok(()),
+        }
+    }
+
     /// Opens a database for a command that reads. Nothing is created or migrated.
     pub async fn open_to_read(location: &Location) -> Result<Self, OpenError> {
         match location {

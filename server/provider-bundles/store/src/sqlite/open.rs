@@ -45,6 +45,10 @@ impl Sqlite {
         }
     }
 
+    pub(crate) async fn check_schema(&self) -> Result<(), OpenError> {
+        SCHEMA.check(&to_read(&Options::from(self.0.path.as_path()))).await
+    }
+
     /// Opens a database only for reading, while another process may be writing to it.
     pub async fn open_to_read(options: impl Into<Options>) -> Result<Self, OpenError> {
         let options = options.into();

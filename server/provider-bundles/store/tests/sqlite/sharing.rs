@@ -38,6 +38,7 @@ async fn a_command_revokes_next_to_a_server_of_the_second_schema() {
     let granted = command.load().await.expect("load");
     let report = command.change_access(AccessChange::Revoke(&granted), &actor()).await.expect("revoke");
     assert!(!report.changed.is_empty() && command.load().await.expect("load").is_empty());
+    assert!(matches!(command.check_schema().await, Err(OpenError::Older { found: 2, .. })));
     command.close().await;
     assert_eq!(ask(&path, "SELECT count(*) FROM sqlite_schema WHERE name = 'audit_anchors'").await, "0");
 }

@@ -8,7 +8,7 @@ use axum::Router;
 use axum::body::{Body, Bytes};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use counterpart_hub_tests::{Backend, ENTRIES, Identity, PROVIDERS, World, eventually};
+use counterpart_hub_tests::{Backend, ENTRIES, Identity, PROVIDERS, ProviderAccess, World, eventually};
 use http::{HeaderMap, Request, StatusCode, Uri};
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -145,6 +145,33 @@ async fn a_watch_is_cut_when_the_control_plane_refuses_its_repetition() {
     let head = "GET /clusters/a/api?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n";
     assert_cut(send(&world, head).await).await;
     assert_eq!(requests.load(Ordering::Relaxed), STATUSES.len());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_watch_lasts_until_its_role_binding_is_deleted() {
+    let mut world = World::without_hub().await;
+    world.options.access_check_interval = Duration::from_millis(50);
+    world.options.access_lifetime = Duration::from_hours(1);
+    world.restart().await;
+    world.wait_until_ready().await;
+    let ProviderAccess { cluster, token, .. } = world.provision("one").await;
+    let list = format!("/clusters/{cluster}/{CONFIG_MAPS}");
+    eventually("it reads its own workspace", async || world.get(&list, Some(&token)).await.status == 200).await;
+    let head = format!("GET {list}?watch=true HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer {token}\r\n\r\n");
+    let mut watch = send(&world, &head).await;
+    assert!(read_until(&mut watch, "\r\n\r\n").await.starts_with("HTTP/1.1 200"));
+
+    // The hub repeats the request several times meanwhile.
+    tokio::time::sleep(10 * world.options.access_check_interval).await;
+    world
+        .admin
+        .create(&list, &json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "late" } }))
+        .await;
+    read_until(&mut watch, "\"late\"").await;
+
+    let bindings = format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
+    world.admin.delete(&format!("{bindings}/kedge:providers:sa:provider")).await;
+    assert_cut(watch).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

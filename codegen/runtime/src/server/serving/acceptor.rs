@@ -47,7 +47,7 @@ pub async fn serve_connections<R, F>(
         request.extensions_mut().insert(ConnectInfo(peer));
         Unreported::new(respond(request))
     };
-    accept_until(listener, limits, HeaderLimit::ACCEPTED, respond, shutdown).await;
+    accept_until(listener, limits, HeaderLimit::accepted(&limits), respond, shutdown).await;
 }
 
 pub(super) async fn accept_until<R, F>(

@@ -141,7 +141,7 @@ impl Connection {
         let open = OpenRequest::new(self.clone());
         let mut request = request.map(Body::new);
         let mut summary = Summary::of(&request);
-        let head = match head::inspect(&request) {
+        let head = match head::inspect(&request, HeaderLimit::accepted(&self.server.limits)) {
             Ok(head) => head,
             Err(fault) => {
                 let reply = Reply::unreported(fault.response());
@@ -260,7 +260,10 @@ impl Drop for OpenRequest {
 fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
     let mut protocols = Builder::new(StreamExecutor);
     // hyper's timeout knows neither HTTP/2 nor the bytes that tell the versions apart.
-    protocols.http1().header_read_timeout(None).max_buf_size(header.bytes as usize).max_headers(header.fields);
+    protocols.http1().header_read_timeout(None).max_buf_size(header.bytes as usize);
+    if header.fields != HeaderLimit::FIELDS_ON_STACK {
+        protocols.http1().max_headers(header.fields);
+    }
     let mut http2 = protocols.http2();
     http2.timer(TokioTimer::new()).keep_alive_interval(PING_INTERVAL);
     http2.max_concurrent_streams(MAX_STREAMS).max_header_list_size(header.bytes).max_send_buf_size(STREAM_BUFFER);

@@ -1,5 +1,6 @@
 //! The rules for a header section that hyper leaves to the server.
 
+use super::limits::ConnectionLimits;
 use super::refusal::plain_problem;
 use axum::body::Body;
 use http::header::{COOKIE, HOST, TRANSFER_ENCODING};
@@ -14,10 +15,22 @@ pub(super) struct HeaderLimit {
 }
 
 impl HeaderLimit {
-    pub(super) const ACCEPTED: Self = Self { bytes: 64 << 10, fields: 400 };
+    /// hyper's default, for which it uses the stack. With any other limit, it fills 64 bytes for each field that it could
+    /// read, in each request: about 10 instructions a field.
+    pub(super) const FIELDS_ON_STACK: usize = 100;
+    const BYTES: u32 = 64 << 10;
+    /// The shortest field, `a:` and a line break, has four bytes.
+    const MOST_FIELDS: usize = Self::BYTES as usize / 4;
+
+    pub(super) fn accepted(limits: &ConnectionLimits) -> Self {
+        Self { bytes: Self::BYTES, fields: limits.header_fields.min(Self::MOST_FIELDS) }
+    }
+
     /// hyper's own 431 has no body. It has to read a header section for that to get the response of the contract.
-    /// For each request, it allocates 64 bytes for each field that it could read, so that margin is small.
-    pub(super) const READ: Self = Self { bytes: 2 * Self::ACCEPTED.bytes, fields: Self::ACCEPTED.fields + 100 };
+    pub(super) fn with_margin(self) -> Self {
+        let fields = if self.fields <= Self::FIELDS_ON_STACK { Self::FIELDS_ON_STACK } else { self.fields + 100 };
+        Self { bytes: 2 * self.bytes, fields }
+    }
 }
 
 pub(super) struct Head {
@@ -47,7 +60,7 @@ impl HeadFault {
 }
 
 /// Makes all checks in one pass over the fields.
-pub(super) fn inspect(request: &Request<Body>) -> Result<Head, HeadFault> {
+pub(super) fn inspect(request: &Request<Body>, limit: HeaderLimit) -> Result<Head, HeadFault> {
     let (mut hosts, mut codings) = (0_usize, 0_usize);
     let mut bytes = request.uri().path_and_query().map_or(0, |target| target.as_str().len());
     for (name, value) in request.headers() {
@@ -66,7 +79,6 @@ pub(super) fn inspect(request: &Request<Body>) -> Result<Head, HeadFault> {
     if codings > 1 {
         return Err(HeadFault::TransferCoding);
     }
-    let limit = HeaderLimit::ACCEPTED;
     let has_too_many = request.version() < Version::HTTP_2 && request.headers().len() > limit.fields;
     Ok(Head { bytes, is_too_large: has_too_many || bytes > limit.bytes as usize })
 }

@@ -26,6 +26,11 @@ pub struct ConnectionLimits {
     /// all streamed responses to `GET`. Responses to other methods are not refused; while they overdraw the reserve of
     /// an eighth, all requests except `GET` and `HEAD` are. Each connection needs up to 512 KiB more, or 2 MiB with HTTP/2.
     pub buffered_bytes: usize,
+    /// The header fields of a request in HTTP/1, beyond which it gets the status 431. Default: 400.
+    ///
+    /// With 100, which is the limit of `axum::serve`, a small request takes an eighth fewer instructions. A request with
+    /// more than 100 then gets a 431 without a body.
+    pub header_fields: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
     pub header_timeout: Duration,
     /// The time in which that of each further request must arrive. It should be longer than a proxy keeps idle
@@ -47,6 +52,7 @@ impl ConnectionLimits {
         for (setting, is_zero, effect) in [
             ("connections", self.connections == 0, "no request is served"),
             ("buffered_bytes", self.buffered_bytes == 0, "streams and messages over 64 KiB are refused"),
+            ("header_fields", self.header_fields == 0, "no request of HTTP/1.1 is served"),
             ("header_timeout", self.header_timeout.is_zero(), "connections are closed before their first request"),
             ("send_timeout", self.send_timeout.is_zero(), "responses are cut as soon as they have to wait"),
         ] {
@@ -63,6 +69,7 @@ impl Default for ConnectionLimits {
             connections: 10_000,
             overload_connections: 64,
             buffered_bytes: 512 << 20,
+            header_fields: 400,
             header_timeout: Duration::from_secs(10),
             idle_timeout: Duration::from_secs(30),
             send_timeout: Duration::from_mins(1),

@@ -109,9 +109,10 @@ impl Serve {
 
     async fn run(self) -> io::Result<()> {
         let (site, limits) = (Arc::new(self.site), open_files::fit(self.limits));
+        let header_limit = HeaderLimit::accepted(&limits).with_margin();
         let respond = move |request, peer| site.clone().respond(request, peer);
         if let Some(shutdown) = self.shutdown {
-            accept_until(self.listener, limits, HeaderLimit::READ, respond, shutdown).await;
+            accept_until(self.listener, limits, header_limit, respond, shutdown).await;
             return Ok(());
         }
         let mut signals = Signals::listen()?;
@@ -123,7 +124,7 @@ impl Serve {
             signals.next().await;
         };
         tokio::select! {
-            () = accept_until(self.listener, limits, HeaderLimit::READ, respond, first_signal) => {}
+            () = accept_until(self.listener, limits, header_limit, respond, first_signal) => {}
             () = second_signal => tracing::warn!("second signal; closing connections"),
         }
         Ok(())

@@ -273,3 +273,24 @@ async fn refusals_are_those_of_the_contract() {
         assert!(response.contains(if is_refused { "x-fault: large\r\n" } else { " 200 OK" }), "{response}");
     }
 }
+
+#[tokio::test]
+async fn the_number_of_header_fields_is_a_setting() {
+    for (limit, sent, expected) in [
+        (20, 20, " 200 OK"),
+        (20, 21, "the header section is too large"),
+        (100, 100, " 200 OK"),
+        (100, 101, "HTTP/1.1 431 "),
+        (101, 201, "the header section is too large"),
+        (usize::MAX, 1000, " 200 OK"),
+    ] {
+        let mut limits = ConnectionLimits::default();
+        limits.header_fields = limit;
+        let app = Router::new().route("/", get(async || "x"));
+        let running = Running::with(app, |server| server.with_limits(limits)).await;
+        let further = "x: x\r\n".repeat(sent - 2);
+        let request = format!("GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n{further}\r\n");
+        let response = rest(running.send(&request).await).await;
+        assert!(response.contains(expected), "{sent} of {limit}: {response}");
+    }
+}

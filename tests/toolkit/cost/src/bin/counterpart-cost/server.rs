@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::{ChildStdin, ChildStdout};
 
-use counterpart::server::serve;
+use counterpart::server::{ConnectionLimits, serve};
 use counterpart_cost::listening::Server;
 use counterpart_cost::requests::Request;
 use counterpart_cost::{Outcome, by_hand, generated};
@@ -42,6 +42,8 @@ impl Load {
 pub(crate) enum Stack {
     /// The generated service with `counterpart::server::serve`.
     Ours,
+    /// The same with the baseline's limit of 100 header fields.
+    OursWithFewerFields,
     /// axum, serde_json and validation by hand.
     Baseline,
     /// hyper with a fixed response.
@@ -51,14 +53,23 @@ pub(crate) enum Stack {
 impl Stack {
     pub(crate) fn start(self) -> Outcome<Server> {
         match self {
-            // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
-            Self::Ours => Server::start_with(|listener| {
-                serve(listener, generated::service()).with_shutdown(pending()).into_future()
-            }),
+            Self::Ours => start_ours(ConnectionLimits::default()),
+            Self::OursWithFewerFields => {
+                let mut limits = ConnectionLimits::default();
+                limits.header_fields = 100;
+                start_ours(limits)
+            }
             Self::Baseline => Server::start(by_hand::router()),
             Self::Hyper => Server::start_with(hyper_alone::serve),
         }
     }
+}
+
+fn start_ours(limits: ConnectionLimits) -> Outcome<Server> {
+    // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
+    Server::start_with(|listener| {
+        serve(listener, generated::service()).with_limits(limits).with_shutdown(pending()).into_future()
+    })
 }
 
 /// The command that starts a server in a process of its own.
@@ -77,7 +88,12 @@ impl Program {
     pub(crate) fn in_rust(arguments: &Arguments) -> Outcome<Vec<Self>> {
         let this = std::env::current_exe()?;
         let own = |name, stack| Self { name, path: this.clone(), arguments: vec!["serve", stack] };
-        let mut programs = vec![own(Self::OURS, "ours"), own("hyper-alone", "hyper"), own(Self::BASELINE, "baseline")];
+        let mut programs = vec![
+            own(Self::OURS, "ours"),
+            own("ours-100-fields", "ours-with-fewer-fields"),
+            own("hyper-alone", "hyper"),
+            own(Self::BASELINE, "baseline"),
+        ];
         programs.extend(arguments.sonic.clone().map(|path| Self::external("axum-sonic-rs", path)));
         Ok(programs)
     }

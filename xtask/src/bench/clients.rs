@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::Arguments;
-use super::step::cargo_step;
+use super::step::{CPU_SECONDS, cargo_step};
 use crate::components::require;
 use crate::workspace::{self, Outcome, cargo, root, target};
 
@@ -51,6 +51,9 @@ struct Figures {
 
 /// The aims, as ratios to the best figure of a peer.
 const AIMS: Figures = Figures { check: 0.25, release: 0.5, megabytes: 0.5 };
+
+/// How cargo reports SIGXCPU.
+const OUT_OF_TIME: &str = "(signal: 24";
 
 const MANIFEST: &str = r#"[package]
 name = "program"
@@ -186,7 +189,13 @@ async fn main() {{
 
     fn measure(&self) -> Outcome<Figures> {
         let check = self.seconds(&["check"])?;
-        let release = self.seconds(&["build", "--release"])?;
+        let release = match self.seconds(&["build", "--release"]) {
+            Err(fault) if fault.contains(OUT_OF_TIME) && self.generator != Generator::Counterpart => {
+                println!("the release build with {} is stopped after {CPU_SECONDS} CPU seconds", self.generator.name());
+                return Ok(Figures { check, release: f64::INFINITY, megabytes: f64::NAN });
+            }
+            seconds => seconds?,
+        };
         let program = build_folder().join("release/program");
         let size = std::fs::metadata(&program).map_err(|error| format!("{}: {error}", program.display()))?.len();
         let kilobytes = u32::try_from(size / 1000).unwrap_or(u32::MAX);

@@ -5,11 +5,15 @@ use std::process::Command;
 
 use counterpart_build::Build;
 use counterpart_build::write::{self, File};
+use nix::sys::resource::{Resource, setrlimit};
 use serde::{Deserialize, Serialize};
 
 use crate::corpus::{build, crate_name, lines};
 use crate::cost::Cost;
 use crate::workspace::{Outcome, cargo, output, root};
+
+/// A compiler gets SIGXCPU after this time. A release build with progenitor's client for Stripe takes longer.
+pub(super) const CPU_SECONDS: u64 = 1800;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct StepArguments {
@@ -81,6 +85,8 @@ pub(crate) fn folder(document: &str) -> PathBuf {
 }
 
 fn run_cargo(arguments: &[String]) -> Outcome<Found> {
+    let limit = setrlimit(Resource::RLIMIT_CPU, CPU_SECONDS, CPU_SECONDS + 1);
+    limit.map_err(|error| format!("CPU time cannot be limited: {error}"))?;
     let (output, cost) = Cost::children(|| cargo().args(arguments).current_dir(root()).output())?;
     let output = output.map_err(|error| format!("cargo: {error}"))?;
     if !output.status.success() {

@@ -75,7 +75,11 @@ impl Handlers {
             sign_in: SignInFlow::new(settings, options, verifier.clone())?,
             public_address: PublicAddress::new(options.public_url.clone()),
             authority_data: public_authority(options)?.as_deref().map(authority_data),
-            renewal: Renewal { interval: options.access_check_interval, lifetime: options.access_lifetime },
+            renewal: Renewal {
+                interval: options.access_check_interval,
+                retry: options.access_check_interval,
+                lifetime: options.access_lifetime,
+            },
             closed_backends: options.closed_backends,
             verifier,
             tenants,

@@ -26,8 +26,10 @@ pub(crate) enum Access {
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Renewal {
-    /// The pause between two checks.
+    /// The pause after access was confirmed.
     pub(crate) interval: Duration,
+    /// The pause after a check without a result.
+    pub(crate) retry: Duration,
     /// How long a permit lasts after the beginning of the last check that has confirmed it.
     pub(crate) lifetime: Duration,
 }
@@ -97,11 +99,12 @@ impl Permit {
 /// Returns when access is denied, or has not been confirmed in time.
 async fn renew<F: Future<Output = Access>>(renewal: Renewal, mut check: impl FnMut() -> F) {
     let mut end = Instant::now() + renewal.lifetime;
-    while timeout_at(end, sleep(renewal.interval)).await.is_ok() {
+    let mut pause = renewal.interval;
+    while timeout_at(end, sleep(pause)).await.is_ok() {
         let began = Instant::now();
         match timeout_at(end, check()).await {
-            Ok(Access::Confirmed) => end = began + renewal.lifetime,
-            Ok(Access::Unknown) if Instant::now() < end => {}
+            Ok(Access::Confirmed) => (end, pause) = (began + renewal.lifetime, renewal.interval),
+            Ok(Access::Unknown) if Instant::now() < end => pause = renewal.retry,
             Ok(Access::Denied | Access::Unknown) | Err(_) => return,
         }
     }
@@ -147,14 +150,23 @@ mod tests {
     #[tokio::test]
     async fn an_outage_is_no_denial() {
         let mut answers = [Access::Unknown, Access::Confirmed, Access::Denied, Access::Confirmed].into_iter();
-        let renewal = Renewal { interval: INTERVAL, lifetime: Duration::from_hours(1) };
+        let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: Duration::from_hours(1) };
         renew(renewal, || ready(answers.next().unwrap())).await;
         assert_eq!(answers.len(), 1);
     }
 
+    #[tokio::test(start_paused = true)]
+    async fn a_check_without_a_result_is_repeated_before_the_permit_ends() {
+        let [interval, retry, lifetime] = [30, 5, 45].map(Duration::from_secs);
+        let mut answers = [Access::Unknown, Access::Unknown, Access::Confirmed, Access::Denied].into_iter();
+        let began = Instant::now();
+        renew(Renewal { interval, retry, lifetime }, || ready(answers.next().unwrap())).await;
+        assert_eq!(began.elapsed().as_secs(), 30 + 5 + 5 + 30);
+    }
+
     #[tokio::test]
     async fn an_outage_does_not_extend_access() {
-        let renewal = Renewal { interval: INTERVAL, lifetime: 20 * INTERVAL };
+        let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: 20 * INTERVAL };
         for permit in [Permit::renewed(renewal, || ready(Access::Unknown)), Permit::renewed(renewal, pending::<Access>)]
         {
             assert_eq!(permit.limit(sleep(Duration::from_mins(1))).await, None);

@@ -78,7 +78,11 @@ impl PassThrough {
             hasher: RandomState::new(),
             watch_permit,
             // A check costs a connection. The watches of the SDK last 20 seconds, and so need none.
-            renewal: Renewal { interval: 3 * options.access_check_interval, lifetime: options.access_lifetime },
+            renewal: Renewal {
+                interval: 3 * options.access_check_interval,
+                retry: options.access_check_interval / 2,
+                lifetime: options.access_lifetime,
+            },
         }
     }
 

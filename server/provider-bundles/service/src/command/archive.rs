@@ -3,7 +3,7 @@
 use super::archive_file::{self, ArchiveWriter, Extent};
 use super::audit::{BATCH, verified_head};
 use super::author::AuthorFlag;
-use super::{change_database, require_database};
+use super::{change_database, require_database, require_latest_schema};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
@@ -46,7 +46,7 @@ pub(super) fn run(Flags { database, author, selection, file }: Flags) -> Command
     let actor = author.into_actor("ArchiveAuditLog");
     require_database(&location)?;
     change_database(&location, async |store| {
-        store.check_schema().await?;
+        require_latest_schema(store).await?;
         let written = write_archive(store, &selection, &file).await;
         let written = written.map_err(|failure| Failure::new(format!("nothing was archived: {failure}")))?;
         if let Some(extent) = &written {

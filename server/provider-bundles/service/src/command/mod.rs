@@ -22,7 +22,7 @@ use counterpart_identity::{PrincipalType, decode_subject, encode_subject};
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::{self, ConfigFlag};
-use counterpart_store::{Database, Location};
+use counterpart_store::{Database, Location, OpenError};
 use std::io::Write;
 use std::process::ExitCode;
 
@@ -152,6 +152,16 @@ fn require_database(location: &Location) -> Result<(), Failure> {
         Database::open_to_read(location).await?.close().await;
         Ok(())
     })
+}
+
+/// Without a server, opening has migrated the database, so the usual advice to migrate would not help.
+async fn require_latest_schema(store: &Database) -> Result<(), Failure> {
+    match store.check_schema().await {
+        Err(OpenError::Older { .. }) => {
+            Err(Failure::new("a server of an earlier release has the database open; upgrade or stop it first"))
+        }
+        checked => Ok(checked?),
+    }
 }
 
 fn warn(text: &str) {

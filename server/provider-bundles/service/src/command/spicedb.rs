@@ -1,7 +1,7 @@
 //! `counterpart-server relationships compare` and `take-over`
 
 use super::author::AuthorFlag;
-use super::{change_database, read_database, require_database};
+use super::{change_database, read_database, require_database, require_latest_schema};
 use crate::serve::schema;
 use crate::settings::{DatabaseFlag, SpiceDbFlags};
 use counterpart_process::Failure;
@@ -49,7 +49,7 @@ pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -
     // A mistake in the URL must not create an empty database that SpiceDB then follows.
     require_database(&location)?;
     change_database(&location, async |store| {
-        store.check_schema().await?;
+        require_latest_schema(store).await?;
         let spicedb = client(&options, store).await?;
         let comparison = spicedb.compare().await?;
         print(&describe(&comparison))?;

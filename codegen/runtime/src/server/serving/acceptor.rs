@@ -31,7 +31,7 @@ pub struct Overloaded;
 ///
 /// `respond` has to refuse requests with the extension [`Overloaded`]. If there is no room for its response to a `GET`, it
 /// is called again with that extension, for the same target, and with the `X-Request-Id` of that response. The limits are
-/// not fitted to the limit on open files.
+/// not fitted to the limit on open files, and a header section beyond them gets a 431 without a body.
 ///
 /// The future completes after `shutdown`, when all requests have ended. If it is dropped, they end at once.
 pub async fn serve_connections<R, F>(

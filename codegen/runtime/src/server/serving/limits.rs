@@ -26,10 +26,10 @@ pub struct ConnectionLimits {
     /// all streamed responses to `GET`. Responses to other methods are not refused; while they overdraw the reserve of
     /// an eighth, all requests except `GET` and `HEAD` are. Each connection needs up to 512 KiB more, or 2 MiB with HTTP/2.
     pub buffered_bytes: usize,
-    /// The header fields of a request in HTTP/1, beyond which it gets the status 431. Default: 400.
+    /// The header fields of a request in HTTP/1, beyond which it gets the status 431. Default: 400; at most 16,384.
     ///
-    /// With 100, which is the limit of `axum::serve`, a small request takes an eighth fewer instructions. A request with
-    /// more than 100 then gets a 431 without a body.
+    /// Every request pays about 10 instructions for each allowed field, unless the limit is at most 100, that of
+    /// `axum::serve`. A small request then takes an eighth less, and one with over 100 fields gets a 431 without a body.
     pub header_fields: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
     pub header_timeout: Duration,

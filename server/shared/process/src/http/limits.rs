@@ -45,6 +45,8 @@ impl Limits {
         let mut limits = ConnectionLimits::default();
         limits.connections = self.connections;
         limits.overload_connections = self.overload_connections;
+        // The connections have to read more fields than are accepted, so that the refusal can be a problem.
+        limits.header_fields = limits.header_fields.max(self.header_fields.saturating_add(100));
         limits.header_timeout = self.header_timeout;
         limits.idle_timeout = self.header_timeout;
         limits.shutdown_timeout = self.drain_timeout;

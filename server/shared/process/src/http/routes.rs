@@ -107,6 +107,12 @@ mod tests {
         check(Router::new(), Limits { header_fields: 1, ..Limits::default() }, &[("/", "431 Request")]).await;
     }
 
+    #[test]
+    fn connections_read_more_header_fields_than_are_accepted() {
+        let read = |header_fields| Limits { header_fields, ..Limits::default() }.of_connections().header_fields;
+        assert_eq!([read(100), read(1000)], [400, 1100]);
+    }
+
     #[tokio::test]
     async fn the_time_for_a_request_may_be_unlimited() {
         let limits = Limits { request_timeout: Duration::MAX, ..Limits::default() };

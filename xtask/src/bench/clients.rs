@@ -192,7 +192,8 @@ async fn main() {{
         let release = match self.seconds(&["build", "--release"]) {
             Err(fault) if fault.contains(OUT_OF_TIME) && self.generator != Generator::Counterpart => {
                 println!("the release build with {} is stopped after {CPU_SECONDS} CPU seconds", self.generator.name());
-                return Ok(Figures { check, release: f64::INFINITY, megabytes: f64::NAN });
+                // `f64::min` ignores NaN, so the other peer counts.
+                return Ok(Figures { check, release: f64::NAN, megabytes: f64::NAN });
             }
             seconds => seconds?,
         };

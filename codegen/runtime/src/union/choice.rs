@@ -1,8 +1,8 @@
 //! Choosing the variants of a union by trying them.
 
 use super::dropped::Dropped;
-use super::probe::{Probe, Verdicts};
-use super::{UnionRule, Variants};
+use super::probe::Probe;
+use super::slots::{Outline, Rule, Union};
 use crate::decode::Mode;
 use crate::enumeration::Listing;
 use crate::value::Value;
@@ -50,93 +50,109 @@ impl Choice {
     }
 }
 
-impl<'t> Value<'t> {
-    /// Returns the choice, and the value of its first variant.
-    #[inline]
-    pub(super) fn choose<T, V>(self, rule: UnionRule<T>, variants: &V) -> Result<(Choice, T), Mismatch>
-    where
-        V: Variants<'t, T> + ?Sized,
-    {
-        let chosen = self.search(rule, variants);
-        if self.tape.probes.has_met_limit.get()
-            && let Ok((choice, _)) = &chosen
-        {
-            let rule = if matches!(rule, UnionRule::Several(_)) { UnionRule::Several(drop) } else { UnionRule::AnyOf };
-            let verdicts = Verdicts { count: variants.count(), accepts: &|index| variants.read(index, self).is_some() };
-            if let Some(variant) = self.variant_beyond_limit(choice, rule, &verdicts) {
-                return Err(Mismatch::BeyondLimit { variant });
-            }
+/// One pass over the variants of a union.
+#[derive(Clone, Copy)]
+struct Search<'u, 't> {
+    union: &'u dyn Union<'t>,
+    outline: Outline,
+    /// A second look must not replace the result of the first.
+    is_second_look: bool,
+}
+
+impl Search<'_, '_> {
+    fn keep(&self) {
+        if !self.is_second_look {
+            self.union.keep();
         }
-        chosen
+    }
+}
+
+impl<'t> Value<'t> {
+    /// Returns the choice, and makes its first variant the result of the union.
+    #[inline]
+    pub(super) fn choose(self, union: &dyn Union<'t>) -> Result<Choice, Mismatch> {
+        let chosen = self.search(&Search { union, outline: union.outline(), is_second_look: false })?;
+        if self.tape.probes.has_met_limit.get()
+            && let Some(variant) = self.variant_beyond_limit(&chosen, union)
+        {
+            return Err(Mismatch::BeyondLimit { variant });
+        }
+        Ok(chosen)
     }
 
     #[inline]
-    fn search<T, V>(self, rule: UnionRule<T>, variants: &V) -> Result<(Choice, T), Mismatch>
-    where
-        V: Variants<'t, T> + ?Sized,
-    {
-        if matches!(rule, UnionRule::OneOf) && self.tape.mode.get() == Mode::Strict {
-            return self.only_match(variants);
+    fn search(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
+        let rule = search.outline.rule;
+        if rule == Rule::OneOf && self.tape.mode.get() == Mode::Strict {
+            return self.only_match(search);
         }
-        let best = || self.best_match(rule, variants);
+        let best = || self.best_match(search);
         self.tracking_for(rule, || self.listed_first(|| self.exact_first(best))).ok_or(Mismatch::NoVariant)
     }
 
     /// A variant that would keep more of the value than the chosen ones, if the decoder had no limits.
     #[cold]
-    fn variant_beyond_limit(self, chosen: &Choice, rule: UnionRule<()>, variants: &Verdicts<'_>) -> Option<usize> {
+    fn variant_beyond_limit(self, chosen: &Choice, union: &dyn Union<'t>) -> Option<usize> {
         if chosen.first.undeclared == 0 || self.tape.probes.current.get() != Probe::Off {
             return None;
         }
-        let (unlimited, ()) = self.probe(Probe::WithoutLimits, || self.search(rule, variants)).ok()?;
+        let mut outline = union.outline();
+        if outline.rule == Rule::OneOf {
+            outline.rule = Rule::AnyOf;
+        }
+        let search = Search { union, outline, is_second_look: true };
+        let unlimited = self.probe(Probe::WithoutLimits, || self.search(&search)).ok()?;
         if unlimited.first.undeclared >= chosen.first.undeclared {
             return None;
         }
         let matches = std::iter::once(&unlimited.first).chain(unlimited.further.as_deref().unwrap_or_default());
-        matches.map(|found| found.variant).find(|variant| !self.is_variant(variants, *variant))
+        matches.map(|found| found.variant).find(|variant| !self.is_variant(union, *variant))
     }
 
-    fn only_match<T, V: Variants<'t, T> + ?Sized>(self, variants: &V) -> Result<(Choice, T), Mismatch> {
-        let mut only: Option<(Match, T)> = None;
-        for variant in 0..variants.count() {
-            let Some(found) = self.try_variant(variants, variant) else { continue };
-            if let Some((first, _)) = only {
+    fn only_match(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
+        let mut only: Option<Match> = None;
+        for variant in 0..search.outline.variants {
+            let Some(found) = self.try_variant(search.union, variant) else { continue };
+            if let Some(first) = only {
                 return Err(Mismatch::TwoVariants { first: first.variant, second: variant });
             }
+            search.keep();
             only = Some(found);
         }
-        only.map(|(first, value)| (self.choice_of(first), value)).ok_or(Mismatch::NoVariant)
+        only.map(|first| self.choice_of(first)).ok_or(Mismatch::NoVariant)
     }
 
     /// The first of the matching variants that declare most of the value.
-    fn best_match<T, V: Variants<'t, T> + ?Sized>(self, rule: UnionRule<T>, variants: &V) -> Option<(Choice, T)> {
-        let (mut best, mut partial): (Option<(Match, T)>, _) = (None, Vec::new());
-        for variant in 0..variants.count() {
-            let Some((found, value)) = self.try_variant(variants, variant) else { continue };
+    fn best_match(self, search: &Search<'_, 't>) -> Option<Choice> {
+        let (mut best, mut partial): (Option<Match>, _) = (None, Vec::new());
+        for variant in 0..search.outline.variants {
+            let Some(found) = self.try_variant(search.union, variant) else { continue };
             if found.undeclared == 0 {
-                return Some((self.choice_of(found), value));
+                search.keep();
+                return Some(self.choice_of(found));
             }
-            if matches!(rule, UnionRule::Several(_)) {
+            if search.outline.rule == Rule::Several {
                 partial.push(found.clone());
             }
-            if best.as_ref().is_none_or(|(best, _)| found.undeclared < best.undeclared) {
-                best = Some((found, value));
+            if best.as_ref().is_none_or(|best| found.undeclared < best.undeclared) {
+                search.keep();
+                best = Some(found);
             }
         }
-        best.map(|(first, value)| (self.completed(first, partial), value))
+        best.map(|first| self.completed(first, partial))
     }
 
     /// Returns true if the variant accepts the value. It leaves no trace.
-    pub(super) fn is_variant<T, V: Variants<'t, T> + ?Sized>(self, variants: &V, variant: usize) -> bool {
-        self.try_variant(variants, variant).is_some()
+    pub(super) fn is_variant(self, union: &dyn Union<'t>, variant: usize) -> bool {
+        self.try_variant(union, variant).is_some()
     }
 
     #[inline]
-    fn try_variant<T, V: Variants<'t, T> + ?Sized>(self, variants: &V, variant: usize) -> Option<(Match, T)> {
+    fn try_variant(self, union: &dyn Union<'t>, variant: usize) -> Option<Match> {
         let tally = self.begin_tally();
-        let value = self.quietly(|value| variants.read(variant, value));
+        let read = self.quietly(|value| union.read(variant, value));
         let (undeclared, dropped) = self.end_tally(tally);
-        Some((Match { variant, undeclared, dropped }, value?))
+        read.map(|()| Match { variant, undeclared, dropped })
     }
 
     #[inline]
@@ -171,26 +187,28 @@ impl<'t> Value<'t> {
 
     /// Decodes the chosen variants, under the conditions in which they matched.
     #[inline(never)]
-    pub(super) fn build<T, V>(self, choice: &Choice, rule: UnionRule<T>, variants: &V) -> Option<T>
-    where
-        V: Variants<'t, T> + ?Sized,
-    {
+    pub(super) fn build(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
+        union.clear();
         let tape = self.tape;
         let listing = tape.listing.replace(if choice.is_listed { Listing::Required } else { Listing::Optional });
         let (mode, tally) = (tape.mode.replace(choice.mode), self.begin_tally());
-        let value = self.tracking_for(rule, || {
-            let first = variants.read(choice.first.variant, self)?;
-            let (UnionRule::Several(several), Some(further)) = (rule, &choice.further) else { return Some(first) };
-            let mut all = vec![first];
-            for other in further.iter() {
-                self.spend_on_copying(tape.raw_len(self.node).saturating_sub(other.dropped.bytes()))?;
-                all.push(variants.read(other.variant, self)?);
-            }
-            Some(several(all))
-        });
+        let built = self.tracking_for(union.outline().rule, || self.read_chosen(choice, union));
         self.end_tally(tally);
         tape.mode.set(mode);
         tape.listing.set(listing);
-        value
+        built
+    }
+
+    fn read_chosen(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
+        union.read(choice.first.variant, self)?;
+        let Some(further) = &choice.further else {
+            union.keep();
+            return Some(());
+        };
+        union.keep_several(further.len(), &|position| {
+            let other = further.get(position)?;
+            self.spend_on_copying(self.tape.raw_len(self.node).saturating_sub(other.dropped.bytes()))?;
+            union.read(other.variant, self)
+        })
     }
 }

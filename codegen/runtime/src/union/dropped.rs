@@ -1,6 +1,6 @@
 //! The properties that a variant drops. A value needs a further variant if that keeps some of them.
 
-use super::UnionRule;
+use super::slots::Rule;
 use crate::value::Value;
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
@@ -120,9 +120,9 @@ impl Value<'_> {
 
     /// Records dropped properties while `read` runs, if the rule or an enclosing union needs them.
     #[inline]
-    pub(super) fn tracking_for<T, R>(self, rule: UnionRule<T>, read: impl FnOnce() -> R) -> R {
+    pub(super) fn tracking_for<R>(self, rule: Rule, read: impl FnOnce() -> R) -> R {
         let is_on = &self.tape.tracker.is_on;
-        let outer = is_on.replace(is_on.get() || matches!(rule, UnionRule::Several(_)));
+        let outer = is_on.replace(is_on.get() || rule == Rule::Several);
         let outcome = read();
         is_on.set(outer);
         outcome

@@ -9,6 +9,7 @@
 
 use super::choice::{Choice, Mismatch};
 use super::probe::Probe;
+use super::slots::UnionWithStandIns;
 use super::visit::{SchemaId, Visit};
 use crate::decode::Mode;
 use crate::enumeration::Listing;
@@ -155,20 +156,22 @@ impl<'t> Value<'t> {
         Some(verdict)
     }
 
-    /// Keeps the decoded value as the stand-in for its schema, if it is the shortest so far.
-    pub(super) fn offer_stand_in<T: Clone + 'static>(self, schema: SchemaId, value: &T) {
+    /// Keeps the result of the union as the stand-in for its schema, if it is the shortest so far.
+    pub(super) fn offer_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) {
         let (len, mut table) = (self.tape.raw_len(self.node), self.table());
-        if table.stand_ins.get(&schema).is_none_or(|known| len < known.len) {
-            table.stand_ins.insert(schema, StandIn { len, value: Box::new(value.clone()) });
+        if table.stand_ins.get(&schema).is_none_or(|known| len < known.len)
+            && let Some(value) = union.copy_result()
+        {
+            table.stand_ins.insert(schema, StandIn { len, value });
         }
     }
 
-    /// Another value of the schema, if this is a trial.
-    pub(super) fn stand_in<T: Clone + 'static>(self, schema: SchemaId) -> Option<T> {
+    /// Makes another value of the schema the result of the union, if this is a trial.
+    pub(super) fn use_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
         if self.tape.memory.purpose.get() == Purpose::Result {
             return None;
         }
-        self.table().stand_ins.get(&schema)?.value.downcast_ref().cloned()
+        union.keep_copy(&*self.table().stand_ins.get(&schema)?.value)
     }
 
     /// Runs a trial. Also returns whether its values are real ones, without a stand-in.

@@ -1,8 +1,7 @@
 //! The violations of a value that a union does not accept.
 
-use super::Variants;
 use super::choice::Mismatch;
-use super::probe::Verdicts;
+use super::slots::Union;
 use crate::error_text;
 use crate::notes::List;
 use crate::value::Value;
@@ -14,21 +13,20 @@ const MAX_NESTING: u32 = 16;
 impl<'t> Value<'t> {
     #[cold]
     #[inline(never)]
-    pub(super) fn refuse<T, V: Variants<'t, T> + ?Sized>(self, mismatch: Mismatch, variants: &V) -> Option<T> {
-        if let (Mismatch::NoVariant, Some(unrecognized)) = (mismatch, variants.unrecognized()) {
-            let verdicts = Verdicts { count: variants.count(), accepts: &|index| variants.read(index, self).is_some() };
-            if self.is_of_new_variant(&verdicts) {
-                return self.unrecognized().map(unrecognized);
-            }
+    pub(super) fn refuse(self, mismatch: Mismatch, union: &dyn Union<'t>) -> Option<()> {
+        union.clear();
+        let outline = union.outline();
+        if matches!(mismatch, Mismatch::NoVariant) && outline.is_open && self.is_of_new_variant(union) {
+            return self.unrecognized().map(|json| union.keep_unrecognized(json));
         }
         let notes = &self.tape.notes;
-        let read = |index| drop(variants.read(index, self));
+        let read = |index| _ = union.read(index, self);
         match mismatch {
             Mismatch::TwoVariants { first, second } => {
                 return self.constraint(&error_text::several_alternatives(first + 1, second + 1));
             }
             _ if notes.is_quiet() => notes.count_fault(),
-            Mismatch::NoVariant => self.matches_none(variants.count(), &read),
+            Mismatch::NoVariant => self.matches_none(outline.variants, &read),
             Mismatch::BeyondLimit { variant } => notes.adopt(self.violations_of(variant, &read)),
         }
         None

@@ -6,6 +6,7 @@ mod memory;
 mod mismatch;
 mod open;
 mod probe;
+mod slots;
 mod untagged;
 mod visit;
 
@@ -20,6 +21,7 @@ pub(crate) use visit::Visits;
 use crate::error_text;
 use crate::value::Value;
 use crate::writer::Encode;
+use slots::Slots;
 use std::borrow::Cow;
 
 /// Decodes one variant of a union.
@@ -118,13 +120,17 @@ impl<'t> Value<'t> {
     fn anonymous_union<T>(self, rule: UnionRule<T>, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         let _level = self.descend()?;
         self.spend_on_repeating(self.nodes())?;
-        match self.choose(rule, variants) {
-            Ok((choice, first)) => {
+        let slots = Slots::new(rule, variants);
+        match self.choose(&slots) {
+            Ok(choice) => {
                 self.count_choice(&choice);
-                if choice.has_several() { self.build(&choice, rule, variants) } else { Some(first) }
+                if choice.has_several() {
+                    self.build(&choice, &slots)?;
+                }
             }
-            Err(mismatch) => self.refuse(mismatch, variants),
+            Err(mismatch) => self.refuse(mismatch, &slots)?,
         }
+        slots.take_result()
     }
     /// The discriminator of a union.
     pub fn tag(self, name: &'static str) -> Option<Cow<'t, str>> {

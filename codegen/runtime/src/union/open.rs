@@ -7,7 +7,8 @@
 //! - A known variant with a fault is an error. It is known if a discriminator names it, or if only a limit rules it out.
 
 use super::memory::Purpose;
-use super::probe::{Probe, Verdicts};
+use super::probe::Probe;
+use super::slots::Union;
 use super::{ReadVariant, SchemaId, Selection, Selector, UnionRule, Variants};
 use crate::decode::Decode;
 use crate::json::Json;
@@ -107,8 +108,8 @@ impl<'t> Value<'t> {
     }
 
     /// Returns true if a value that no variant accepts belongs to none of them.
-    pub(super) fn is_of_new_variant(self, variants: &Verdicts<'_>) -> bool {
-        let has_match = || (0..variants.count).any(|variant| self.is_variant(variants, variant));
+    pub(super) fn is_of_new_variant(self, union: &dyn Union<'t>) -> bool {
+        let has_match = || (0..union.outline().variants).any(|variant| self.is_variant(union, variant));
         let is_known = || self.probe(Probe::ByDiscriminators, has_match);
         self.may_be_unrecognized() && (self.tape.probes.current.get() == Probe::ByDiscriminators || !is_known())
     }

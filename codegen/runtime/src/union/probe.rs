@@ -4,7 +4,6 @@
 //! hold. Such a limit must not select another variant, which would drop the property. So once a text has met a limit, each
 //! union that drops something tries its variants again as if there were no limits.
 
-use super::Variants;
 use crate::error_text;
 use crate::value::Value;
 use crate::violation::ViolationKind;
@@ -24,21 +23,6 @@ pub(super) enum Probe {
 pub(crate) struct Probes {
     pub(super) current: Cell<Probe>,
     pub(super) has_met_limit: Cell<bool>,
-}
-
-/// The variants of a union without their types, so that a probe is not compiled for each union.
-pub(super) struct Verdicts<'v> {
-    pub(super) count: usize,
-    pub(super) accepts: &'v dyn Fn(usize) -> bool,
-}
-
-impl<'t> Variants<'t, ()> for Verdicts<'_> {
-    fn count(&self) -> usize {
-        self.count
-    }
-    fn read(&self, index: usize, _: Value<'t>) -> Option<()> {
-        (self.accepts)(index).then_some(())
-    }
 }
 
 impl Value<'_> {

@@ -3,6 +3,7 @@
 use super::ReadVariant;
 use super::choice::Choice;
 use super::memory::{Purpose, Verdict};
+use super::slots::{Slots, Union, UnionWithStandIns};
 use super::visit::SchemaId;
 use crate::error_text;
 use crate::json::Json;
@@ -59,56 +60,56 @@ impl<'t> Value<'t> {
         T: Clone + 'static,
         V: Variants<'t, T> + ?Sized,
     {
+        let slots = Slots::new(rule, variants);
+        self.try_variants(schema, &slots)?;
+        slots.take_result()
+    }
+
+    fn try_variants(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
         let visit = self.visit(schema)?;
         if self.needs_memory(&visit) {
-            return self.remembered(schema, rule, variants);
+            return self.remembered(schema, union);
         }
-        match self.trial(|| self.choose(rule, variants)) {
-            (Ok((choice, first)), true) if !choice.has_several() => {
+        match self.trial(|| self.choose(union)) {
+            (Ok(choice), true) if !choice.has_several() => {
                 self.count_choice(&choice);
-                Some(first)
+                Some(())
             }
-            (Ok((choice, first)), _) => self.settle(&choice, Some(first), rule, variants),
-            (Err(mismatch), _) => self.refuse(mismatch, variants),
+            (Ok(choice), _) => self.settle(&choice, union),
+            (Err(mismatch), _) => self.refuse(mismatch, union),
         }
     }
 
     #[inline(never)]
-    fn remembered<T, V>(self, schema: SchemaId, rule: UnionRule<T>, variants: &V) -> Option<T>
-    where
-        T: Clone + 'static,
-        V: Variants<'t, T> + ?Sized,
-    {
-        let mut tried = None;
+    fn remembered(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
+        let mut is_tried = false;
         let verdict = self.verdict(schema, &mut || {
-            let (outcome, _) = self.trial(|| self.choose(rule, variants));
-            Verdict::Union(outcome.map(|(choice, first)| {
-                self.offer_stand_in(schema, &first);
-                tried = Some(first);
-                choice
-            }))
+            is_tried = true;
+            let (outcome, _) = self.trial(|| self.choose(union));
+            Verdict::Union(outcome.inspect(|_| self.offer_stand_in(schema, union)))
         });
-        match verdict? {
-            Verdict::Union(Ok(choice)) => self.settle(&choice, tried.or_else(|| self.stand_in(schema)), rule, variants),
-            Verdict::Union(Err(mismatch)) => self.refuse(mismatch, variants),
-            Verdict::Type(_) => self.give_up(),
+        let choice = match verdict? {
+            Verdict::Union(Ok(choice)) => choice,
+            Verdict::Union(Err(mismatch)) => return self.refuse(mismatch, union),
+            Verdict::Type(_) => return self.give_up(),
+        };
+        if is_tried || self.use_stand_in(schema, union).is_some() {
+            return self.settle(&choice, union);
         }
+        self.count_choice(&choice);
+        self.build(&choice, union)
     }
 
-    /// The value of a choice. In a trial, the stand-in suffices.
+    /// Replaces the stand-in that the union holds with the value of a choice. In a trial, the stand-in suffices.
     #[inline(never)]
-    fn settle<T, V>(self, choice: &Choice, stand_in: Option<T>, rule: UnionRule<T>, variants: &V) -> Option<T>
-    where
-        V: Variants<'t, T> + ?Sized,
-    {
+    fn settle(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
         self.count_choice(choice);
         let purpose = &self.tape.memory.purpose;
-        if stand_in.is_some() && purpose.get() != Purpose::Result {
+        if purpose.get() != Purpose::Result {
             purpose.set(Purpose::Verdict);
-            return stand_in;
+            return Some(());
         }
-        drop(stand_in);
-        self.build(choice, rule, variants)
+        self.build(choice, union)
     }
 
     /// Evaluates the assertion that `reads` accepts the value.

@@ -16,33 +16,50 @@ pub(crate) enum Listing {
     Missed,
 }
 
-fn listed<T>(names: &[&str], values: &[T], text: &str) -> Option<T>
-where
-    T: Clone,
-{
-    let is = |name: &&str| same_bytes(name.as_bytes(), text.as_bytes());
-    names.iter().position(is).and_then(|index| values.get(index)).cloned()
+/// A string of an open enumeration.
+enum Name {
+    Listed { index: usize },
+    Other(Box<str>),
 }
 
+#[inline]
+fn position(names: &[&str], text: &str) -> Option<usize> {
+    names.iter().position(|name| same_bytes(name.as_bytes(), text.as_bytes()))
+}
+
+// A large API has hundreds of enumerations of strings, so their generic functions only turn an index into a value.
 impl Value<'_> {
     /// A value of an enumeration of strings.
+    #[inline]
     pub fn string_enum<T: Copy>(self, names: &[&str], values: &[T]) -> Option<T> {
-        let text = self.str()?;
-        listed(names, values, &text).or_else(|| self.unlisted(values, names))
+        values.get(self.index_among(names)?).copied()
+    }
+    fn index_among(self, names: &[&str]) -> Option<usize> {
+        position(names, &self.str()?).or_else(|| self.unlisted(&[0], names))
     }
     /// A value of an enumeration of strings to which servers may add values.
+    #[inline]
     pub fn open_string_enum<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
-        let text = self.str()?;
-        let found = listed(names, values, &text);
-        if found.is_some() || !self.accepts_unlisted() {
-            return found.or_else(|| self.constraint(&error_text::enumeration(names.iter().copied())));
+        match self.open_name(names)? {
+            Name::Listed { index } => values.get(index).cloned(),
+            Name::Other(text) => Some(other(text)),
         }
-        Some(other(text.into()))
+    }
+    fn open_name(self, names: &[&str]) -> Option<Name> {
+        let text = self.str()?;
+        match position(names, &text) {
+            Some(index) => Some(Name::Listed { index }),
+            None if self.accepts_unlisted() => Some(Name::Other(text.into())),
+            None => self.constraint(&error_text::enumeration(names.iter().copied())),
+        }
     }
     /// A listed string, or any other one.
     pub fn any_string<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
         let text = self.str()?;
-        Some(listed(names, values, &text).unwrap_or_else(|| other(text.into())))
+        match position(names, &text) {
+            Some(index) => values.get(index).cloned(),
+            None => Some(other(text.into())),
+        }
     }
     /// A value of an enumeration of integers.
     pub fn integer_enum<T: Copy>(self, numbers: &[i64], values: &[T]) -> Option<T> {

@@ -27,6 +27,7 @@ macro_rules! request {
         $crate::__constructor!($name [$($presence $field)*] [] $(new($($required: $required_type),*))?);
         $($(impl $name {
             #[doc = concat!("`", stringify!($field), "`, or its default value.")]
+            #[inline]
             pub fn $field(&self) -> $default_type { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
         })?)*
         impl $crate::message::Request for $name {

@@ -29,6 +29,7 @@ macro_rules! responses {
         }
         $(impl $name {
             /// The body of the successful response.
+            #[inline]
             pub fn into_inner(self) -> $body_type {
                 match self { Self::$first { $body: inner, .. } $(| Self::$further { $further_body: inner, .. })* => inner }
             }

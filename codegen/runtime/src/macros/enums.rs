@@ -33,10 +33,12 @@ macro_rules! string_enum {
             pub const fn as_str(self) -> &'static str { Self::NAMES[self as usize] }
         }
         impl ::std::fmt::Display for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result { f.write_str(self.as_str()) }
         }
         impl ::std::str::FromStr for $name {
             type Err = $crate::Invalid;
+            #[inline]
             fn from_str(text: &str) -> Result<Self, $crate::Invalid> { $crate::__private::from_text(text) }
         }
         impl $crate::Decode for $name {
@@ -81,6 +83,7 @@ macro_rules! integer_enum {
             pub const fn as_i64(self) -> i64 { Self::NUMBERS[self as usize] }
         }
         impl ::std::fmt::Display for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 ::std::fmt::Display::fmt(&self.as_i64(), f)
             }
@@ -153,10 +156,12 @@ macro_rules! open_string_enum {
             }
         }
         impl ::std::fmt::Display for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result { f.write_str(self.as_str()) }
         }
         impl ::std::str::FromStr for $name {
             type Err = $crate::Invalid;
+            #[inline]
             fn from_str(text: &str) -> Result<Self, $crate::Invalid> { $crate::__private::from_text(text) }
         }
         impl $crate::Decode for $name {
@@ -209,6 +214,7 @@ macro_rules! open_integer_enum {
             }
         }
         impl ::std::fmt::Display for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 ::std::fmt::Display::fmt(&self.as_i64(), f)
             }

@@ -1,4 +1,6 @@
 //! The macros that declare generated types.
+//!
+//! A program calls constructors, `Debug` and the like for few of its types. With `inline`, the others get no machine code.
 
 mod enums;
 mod events;

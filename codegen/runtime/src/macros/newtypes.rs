@@ -30,6 +30,7 @@ macro_rules! newtype {
         }
         impl TryFrom<$type> for $name {
             type Error = $crate::Invalid;
+            #[inline]
             fn try_from(value: $type) -> Result<Self, $crate::Invalid> { Self::new(value) }
         }
         impl $crate::Decode for $name {
@@ -45,6 +46,7 @@ macro_rules! newtype {
             }
         }
         impl ::std::fmt::Debug for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 $crate::__private::debug(stringify!($name), self, f)
             }
@@ -80,6 +82,7 @@ macro_rules! text_type {
         }
         impl ::std::str::FromStr for $name {
             type Err = $crate::Invalid;
+            #[inline]
             fn from_str(text: &str) -> Result<Self, $crate::Invalid> { Self::new(text) }
         }
         $crate::__display!($name $($secret)?);
@@ -103,6 +106,7 @@ macro_rules! __write_inner {
 macro_rules! __display {
     ($name:ident) => {
         impl ::std::fmt::Display for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 f.write_str(&self.0)
             }

@@ -35,6 +35,7 @@ macro_rules! object {
         $crate::__constructor!($name [$($presence $field)*] [$($rest)?] $(new($($required: $required_type),*))?);
         $($(impl $name {
             #[doc = concat!("`", stringify!($field), "`, or its default value.")]
+            #[inline]
             pub fn $field(&self) -> $given { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
         })?)*
         impl $crate::Decode for $name {
@@ -119,6 +120,7 @@ macro_rules! tuple {
 macro_rules! __constructor {
     ($name:ident [] []) => {
         impl Default for $name {
+            #[inline]
             fn default() -> Self {
                 Self {}
             }
@@ -127,6 +129,7 @@ macro_rules! __constructor {
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?]) => {};
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new()) => {
         impl Default for $name {
+            #[inline]
             fn default() -> Self {
                 Self { $($field: None,)* $($rest: Default::default(),)? }
             }
@@ -135,6 +138,7 @@ macro_rules! __constructor {
     ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+)) => {
         impl $name {
             /// Creates the value from everything that is required.
+            #[inline]
             pub fn new($($given: $type),+) -> Self {
                 Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }
             }
@@ -214,11 +218,13 @@ macro_rules! __item {
 macro_rules! __plain {
     ($name:ident) => {
         impl ::std::fmt::Debug for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 $crate::__private::debug(stringify!($name), self, f)
             }
         }
         impl PartialEq for $name {
+            #[inline]
             fn eq(&self, other: &Self) -> bool {
                 $crate::__private::same(self, other)
             }

@@ -120,7 +120,6 @@ impl Writer {
         self.first.is_some()
     }
     /// Ends an object.
-    #[inline]
     pub fn end(&mut self) {
         self.out.push(b'}');
     }
@@ -264,9 +263,9 @@ impl Writer {
 }
 
 macro_rules! encode {
-    ($($type:ty, [$($g:ident)?], ($value:ident, $w:ident) => $body:expr;)*) => { $(
+    ($($(#[$inline:meta])? $type:ty, [$($g:ident)?], ($value:ident, $w:ident) => $body:expr;)*) => { $(
         impl$(<$g: Encode + ?Sized>)? Encode for $type {
-            #[inline]
+            $(#[$inline])?
             fn encode(&self, $w: &mut Writer) {
                 let $value = self;
                 $body
@@ -274,9 +273,10 @@ macro_rules! encode {
         }
     )* };
 }
+// Only what passes the value on is inlined. The others would be compiled again for each property of each type.
 encode! {
-    str, [], (v, w) => w.string(v);
-    String, [], (v, w) => w.string(v);
+    #[inline] str, [], (v, w) => w.string(v);
+    #[inline] String, [], (v, w) => w.string(v);
     i32, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
     i64, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
     u32, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
@@ -285,15 +285,15 @@ encode! {
     f32, [], (v, w) => if v.is_finite() { w.number(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
     bool, [], (v, w) => w.raw(if *v { "true" } else { "false" });
     (), [], (v, w) => { let () = v; w.raw("null") };
-    Box<T>, [T], (v, w) => (**v).encode(w);
-    &T, [T], (v, w) => (**v).encode(w);
+    #[inline] Box<T>, [T], (v, w) => (**v).encode(w);
+    #[inline] &T, [T], (v, w) => (**v).encode(w);
     Json, [], (v, w) => w.free_form(v.as_raw());
 }
 impl<T: Encode> Encode for Option<T> {
     fn encode(&self, w: &mut Writer) {
         match self {
             Some(value) => value.encode(w),
-            None => w.raw("null"),
+            None => ().encode(w),
         }
     }
 }

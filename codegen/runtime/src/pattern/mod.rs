@@ -77,6 +77,8 @@ impl Text {
 #[derive(Debug)]
 pub struct Pattern {
     original: &'static str,
+    /// A pointer, so that the linker leaves the crate `regex` out of programs whose operations have no pattern.
+    matcher: fn(&Self, &str) -> bool,
     #[cfg(feature = "pattern")]
     rewritten: &'static str,
     #[cfg(feature = "pattern")]
@@ -89,15 +91,24 @@ impl Pattern {
     /// Creates a pattern from the text in the contract and its translation for the crate `regex`.
     #[cfg(feature = "pattern")]
     pub const fn new(original: &'static str, rewritten: &'static str) -> Self {
-        Self { original, rewritten, runs: std::sync::OnceLock::new(), compiled: std::sync::OnceLock::new() }
+        Self {
+            original,
+            matcher: Self::search,
+            rewritten,
+            runs: std::sync::OnceLock::new(),
+            compiled: std::sync::OnceLock::new(),
+        }
     }
     /// The pattern as written in the contract.
     pub fn as_str(&self) -> &'static str {
         self.original
     }
     /// Whether a part of the text matches the pattern.
-    #[cfg(feature = "pattern")]
     pub fn is_match(&self, text: &str) -> bool {
+        (self.matcher)(self, text)
+    }
+    #[cfg(feature = "pattern")]
+    fn search(&self, text: &str) -> bool {
         let runs = self.runs.get_or_init(|| runs::Runs::parse(self.rewritten));
         runs.as_ref().is_some_and(|runs| runs.accept(text.as_bytes())) || self.is_regex_match(text)
     }
@@ -109,11 +120,6 @@ impl Pattern {
         let compiled = self.compiled.get_or_init(compile);
         // the generator has compiled the pattern already; if it fails here, nothing matches
         compiled.as_ref().is_some_and(|regex| regex.is_match(text))
-    }
-    /// Without the feature `pattern`, there are no patterns.
-    #[cfg(not(feature = "pattern"))]
-    pub fn is_match(&self, _text: &str) -> bool {
-        false
     }
     pub(crate) fn holds(&self, value: Value<'_>, text: &str) -> bool {
         self.is_match(text) || value.tolerates_or_notes(&error_text::pattern(self.original))

@@ -29,7 +29,8 @@ pub struct ConnectionLimits {
     /// The header fields of a request in HTTP/1, beyond which it gets the status 431. Default: 400; at most 16,384.
     ///
     /// Every request pays about 10 instructions for each allowed field, unless the limit is at most 100, that of
-    /// `axum::serve`. A small request then takes an eighth less, and one with over 100 fields gets a 431 without a body.
+    /// `axum::serve`. A small request then takes an eighth fewer instructions, and one with over 100 fields gets a 431
+    /// without a body.
     pub header_fields: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
     pub header_timeout: Duration,
@@ -52,13 +53,16 @@ impl ConnectionLimits {
         for (setting, is_zero, effect) in [
             ("connections", self.connections == 0, "no request is served"),
             ("buffered_bytes", self.buffered_bytes == 0, "streams and messages over 64 KiB are refused"),
-            ("header_fields", self.header_fields == 0, "no request of HTTP/1.1 is served"),
             ("header_timeout", self.header_timeout.is_zero(), "connections are closed before their first request"),
             ("send_timeout", self.send_timeout.is_zero(), "responses are cut as soon as they have to wait"),
         ] {
             if is_zero {
                 tracing::warn!("`{setting}` is 0, so {effect}; for no limit, use the `MAX` of its type");
             }
+        }
+        // `MAX` would be bad advice, since every request pays for each allowed field.
+        if self.header_fields == 0 {
+            tracing::warn!("`header_fields` is 0, so no request of HTTP/1.1 is served; 100 suffices for most callers");
         }
     }
 }

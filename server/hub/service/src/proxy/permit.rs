@@ -47,16 +47,9 @@ impl Permit {
         Self(Some(sender.subscribe()))
     }
 
-    /// A permit for a caller whose access has just been confirmed. The checks stop when its last clone is dropped.
-    pub(crate) fn renewed<F>(renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
-    where
-        F: Future<Output = Access> + Send + 'static,
-    {
-        Self::UNLIMITED.and_renewed(renewal, check)
-    }
-
-    /// Like [`renewed`](Self::renewed), but also ends with this permit.
-    pub(super) fn and_renewed<F>(self, renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
+    /// A permit for a caller whose access has just been confirmed. It ends with this one at the latest. The checks stop
+    /// when its last clone is dropped.
+    pub(crate) fn and_renewed<F>(self, renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
     where
         F: Future<Output = Access> + Send + 'static,
     {
@@ -167,8 +160,9 @@ mod tests {
     #[tokio::test]
     async fn an_outage_does_not_extend_access() {
         let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: 20 * INTERVAL };
-        for permit in [Permit::renewed(renewal, || ready(Access::Unknown)), Permit::renewed(renewal, pending::<Access>)]
-        {
+        let failing = Permit::UNLIMITED.and_renewed(renewal, || ready(Access::Unknown));
+        let silent = Permit::UNLIMITED.and_renewed(renewal, pending::<Access>);
+        for permit in [failing, silent] {
             assert_eq!(permit.limit(sleep(Duration::from_mins(1))).await, None);
             assert!(axum::body::to_bytes(permit.guard(Body::from("late")), 4).await.is_err());
         }

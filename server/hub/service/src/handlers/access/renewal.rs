@@ -24,7 +24,7 @@ pub(in crate::handlers) struct OpenRequest {
 impl Handlers {
     pub(in crate::handlers) fn permit(&self, request: OpenRequest) -> Permit {
         let shared = Arc::new((self.clone(), request));
-        Permit::renewed(self.renewal, move || {
+        Permit::UNLIMITED.and_renewed(self.renewal, move || {
             let shared = shared.clone();
             async move {
                 let (handlers, request) = &*shared;

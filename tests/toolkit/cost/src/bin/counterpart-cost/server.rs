@@ -44,6 +44,8 @@ pub(crate) enum Stack {
     Ours,
     /// The same with the baseline's limit of 100 header fields.
     OursWithFewerFields,
+    /// Ours in a router with a further route, and with metrics: a service of `counterpart new`, without its log.
+    OursInRouter,
     /// axum, serde_json and validation by hand.
     Baseline,
     /// hyper with a fixed response.
@@ -59,6 +61,7 @@ impl Stack {
                 limits.header_fields = 100;
                 start_ours(limits)
             }
+            Self::OursInRouter => start_ours_in_router(),
             Self::Baseline => Server::start(by_hand::router()),
             Self::Hyper => Server::start_with(hyper_alone::serve),
         }
@@ -70,6 +73,11 @@ fn start_ours(limits: ConnectionLimits) -> Outcome<Server> {
     Server::start_with(|listener| {
         serve(listener, generated::service()).with_limits(limits).with_shutdown(pending()).into_future()
     })
+}
+
+fn start_ours_in_router() -> Outcome<Server> {
+    let router = axum::Router::from(generated::service()).route("/healthz", axum::routing::get(|| async { "ok" }));
+    Server::start_with(|listener| serve(listener, router).with_metrics().with_shutdown(pending()).into_future())
 }
 
 /// The command that starts a server in a process of its own.
@@ -91,6 +99,7 @@ impl Program {
         let mut programs = vec![
             own(Self::OURS, "ours"),
             own("ours-100-fields", "ours-with-fewer-fields"),
+            own("ours-in-router", "ours-in-router"),
             own("hyper-alone", "hyper"),
             own(Self::BASELINE, "baseline"),
         ];

@@ -22,9 +22,10 @@ enum Name {
     Other(Box<str>),
 }
 
+/// The index of a name, if one of that many values belongs to it.
 #[inline]
-fn position(names: &[&str], text: &str) -> Option<usize> {
-    names.iter().position(|name| same_bytes(name.as_bytes(), text.as_bytes()))
+fn position(names: &[&str], values: usize, text: &str) -> Option<usize> {
+    names.iter().position(|name| same_bytes(name.as_bytes(), text.as_bytes())).filter(|index| *index < values)
 }
 
 // A large API has hundreds of enumerations of strings, so their generic functions only turn an index into a value.
@@ -32,22 +33,22 @@ impl Value<'_> {
     /// A value of an enumeration of strings.
     #[inline]
     pub fn string_enum<T: Copy>(self, names: &[&str], values: &[T]) -> Option<T> {
-        values.get(self.index_among(names)?).copied()
+        values.get(self.index_among(names, values.len())?).copied()
     }
-    fn index_among(self, names: &[&str]) -> Option<usize> {
-        position(names, &self.str()?).or_else(|| self.unlisted(&[0], names))
+    fn index_among(self, names: &[&str], values: usize) -> Option<usize> {
+        position(names, values, &self.str()?).or_else(|| self.unlisted(&[0], names))
     }
     /// A value of an enumeration of strings to which servers may add values.
     #[inline]
     pub fn open_string_enum<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
-        match self.open_name(names)? {
+        match self.open_name(names, values.len())? {
             Name::Listed { index } => values.get(index).cloned(),
             Name::Other(text) => Some(other(text)),
         }
     }
-    fn open_name(self, names: &[&str]) -> Option<Name> {
+    fn open_name(self, names: &[&str], values: usize) -> Option<Name> {
         let text = self.str()?;
-        match position(names, &text) {
+        match position(names, values, &text) {
             Some(index) => Some(Name::Listed { index }),
             None if self.accepts_unlisted() => Some(Name::Other(text.into())),
             None => self.constraint(&error_text::enumeration(names.iter().copied())),
@@ -56,7 +57,7 @@ impl Value<'_> {
     /// A listed string, or any other one.
     pub fn any_string<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
         let text = self.str()?;
-        match position(names, &text) {
+        match position(names, values.len(), &text) {
             Some(index) => values.get(index).cloned(),
             None => Some(other(text.into())),
         }

@@ -83,6 +83,8 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
     }
 
     fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
+        // A variant that was not kept must not take memory next to the following one.
+        fill(&self.latest, None);
         fill(&self.latest, self.variants.read(index, value))
     }
 
@@ -113,6 +115,7 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
 
 impl<'t, T: Clone + 'static, V: Variants<'t, T> + ?Sized> UnionWithStandIns<'t> for Slots<'_, T, V> {
     fn copy_result(&self) -> Option<Box<dyn Any>> {
+        fill(&self.latest, None);
         let stand_in: Box<dyn Any> = Box::new(self.result.take());
         self.keep_copy(&*stand_in).map(|()| stand_in)
     }

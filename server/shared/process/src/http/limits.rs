@@ -13,7 +13,7 @@ pub struct Limits {
     pub overload_connections: usize,
     /// Operations that run at the same time, over all connections.
     pub requests: usize,
-    /// Maximum size of a header section, in bytes. Connections read at most 64 KiB.
+    /// Maximum size of a header section, in bytes. Connections accept at most 64 KiB.
     pub header_bytes: usize,
     /// Maximum number of header fields.
     pub header_fields: usize,

@@ -7,7 +7,7 @@ use crate::body::{Bodies, Extent};
 use crate::fault::{Apply, Case, Fault};
 use crate::place::{Place, places};
 use crate::report::{Difference, Kind, Report};
-use crate::same::is_same;
+use crate::same::{differs_at_most_in_order, is_same};
 use crate::{Document, Instead, Judge, Oracle, Stricter, Type, read, write};
 
 #[derive(Debug, Clone, Copy)]
@@ -121,7 +121,7 @@ impl Subject<'_> {
     fn is_same(&mut self, body: &[u8], written: &[u8]) -> bool {
         let values = read::<Value>(body).zip(read::<Value>(written));
         values.is_some_and(|(body, written)| is_same(self.document, &[self.schema], &body, &written, self.judge))
-            && (self.one.recode)(written).is_ok_and(|again| again == written)
+            && (self.one.recode)(written).is_ok_and(|again| differs_at_most_in_order(&again, written))
     }
 }
 

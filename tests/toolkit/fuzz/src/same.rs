@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::{Conjunction, Document, Judge};
+use crate::{Conjunction, Document, Judge, read};
 
 /// Whether the encoded value means the same as the original.
 ///
@@ -36,5 +36,25 @@ pub fn is_same(document: &Document, schemas: &[&Value], read: &Value, written: &
                 || read.as_f64().zip(written.as_f64()).is_some_and(|(read, written)| (read - written).abs() == 0.0)
         }
         (read, written) => read == written,
+    }
+}
+
+/// Whether an encoding survives another round trip. Without its dropped properties, a value can match further variants
+/// of a union, and those may write the remaining ones in another order.
+pub(crate) fn differs_at_most_in_order(again: &[u8], written: &[u8]) -> bool {
+    again == written || again.len() == written.len() && read::<Value>(again) == read::<Value>(written)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::differs_at_most_in_order;
+
+    #[test]
+    fn a_second_round_trip_may_only_reorder_properties() {
+        let is_allowed = |again: &str| differs_at_most_in_order(again.as_bytes(), br#"{"a":[1,2],"b":0.5}"#);
+        assert!(is_allowed(r#"{"b":0.5,"a":[1,2]}"#));
+        for again in [r#"{"a":[2,1],"b":0.5}"#, r#"{"a":[1,2],"b":0.50}"#, r#"{"a":[1,2]}"#] {
+            assert!(!is_allowed(again), "{again}");
+        }
     }
 }

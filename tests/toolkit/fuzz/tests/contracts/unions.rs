@@ -116,6 +116,18 @@ fn is_beyond_the_oracle(difference: &Difference) -> bool {
 }
 
 #[test]
+fn a_value_that_matches_more_variants_after_a_round_trip_keeps_its_properties() {
+    // Only `Label` accepts the second item, and drops its `children`. That makes the enclosing object a `Section`.
+    let body = br#"{"children":[{"text":"a","children":[{"text":"b","columns":1},{"children":[1]}]}]}"#;
+    let expected = json!({ "children": [{ "text": "a", "children": [{ "text": "b", "columns": 1 }, {}] }] });
+    let once = recode::<Mixed>(body).unwrap();
+    let twice = recode::<Mixed>(&once).unwrap();
+    for written in [once, twice] {
+        assert_eq!(serde_json::from_slice::<Value>(&written).unwrap(), expected);
+    }
+}
+
+#[test]
 fn large_trees_keep_their_properties() {
     // The time of the oracle doubles with each level of a `oneOf`, so the tests of the runtime have the deeper trees.
     let extents = [Extent { depth: 12, width: 1 }, Extent { depth: 5, width: 3 }, Extent { depth: 1, width: 500 }];

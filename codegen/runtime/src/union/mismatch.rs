@@ -15,32 +15,31 @@ impl<'t> Value<'t> {
     #[inline(never)]
     pub(super) fn refuse(self, mismatch: Mismatch, union: &dyn Union<'t>) -> Option<()> {
         union.clear();
-        let outline = union.outline();
-        if matches!(mismatch, Mismatch::NoVariant) && outline.is_open && self.is_of_new_variant(union) {
+        if matches!(mismatch, Mismatch::NoVariant) && union.outline().is_open && self.is_of_new_variant(union) {
             return self.unrecognized().map(|json| union.keep_unrecognized(json));
         }
         let notes = &self.tape.notes;
-        let read = |index| _ = union.read(index, self);
         match mismatch {
             Mismatch::TwoVariants { first, second } => {
                 return self.constraint(&error_text::several_alternatives(first + 1, second + 1));
             }
             _ if notes.is_quiet() => notes.count_fault(),
-            Mismatch::NoVariant => self.matches_none(outline.variants, &read),
-            Mismatch::BeyondLimit { variant } => notes.adopt(self.violations_of(variant, &read)),
+            Mismatch::NoVariant => self.matches_none(union),
+            Mismatch::BeyondLimit { variant } => notes.adopt(self.violations_of(variant, union)),
         }
         None
     }
 
-    fn violations_of(self, variant: usize, read: &dyn Fn(usize)) -> List {
-        self.tape.notes.reasons(|| self.trial(|| read(variant)).0)
+    fn violations_of(self, variant: usize, union: &dyn Union<'t>) -> List {
+        self.tape.notes.reasons(|| self.trial(|| _ = union.read(variant, self)).0)
     }
 
     /// Records why no variant matches: the violations of the only variant with the right JSON type, or a bounded
     /// summary of all.
-    fn matches_none(self, count: usize, read: &dyn Fn(usize)) {
+    fn matches_none(self, union: &dyn Union<'t>) {
+        let count = union.outline().variants;
         let notes = &self.tape.notes;
-        let reason = |index| (index, self.violations_of(index, read));
+        let reason = |index| (index, self.violations_of(index, union));
         // The outermost union is explained only once, so it needs no limit.
         let is_explained = notes.reasons_depth() == 0 || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
         let mut reasons: Vec<(usize, List)> = if is_explained { (0..count).map(reason).collect() } else { Vec::new() };

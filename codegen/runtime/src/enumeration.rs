@@ -22,7 +22,7 @@ enum Name {
     Other(Box<str>),
 }
 
-/// The index of a name, if one of that many values belongs to it.
+/// Returns the index of `text` among the first `values` names.
 #[inline]
 fn position(names: &[&str], values: usize, text: &str) -> Option<usize> {
     names.iter().position(|name| same_bytes(name.as_bytes(), text.as_bytes())).filter(|index| *index < values)

@@ -156,7 +156,7 @@ impl<'t> Value<'t> {
         Some(verdict)
     }
 
-    /// Keeps the result of the union as the stand-in for its schema, if it is the shortest so far.
+    /// Caches the result as the schema's placeholder in later trials. The shortest value wins, as it is cheapest to clone.
     pub(super) fn offer_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) {
         let (len, mut table) = (self.tape.raw_len(self.node), self.table());
         if table.stand_ins.get(&schema).is_none_or(|known| len < known.len)

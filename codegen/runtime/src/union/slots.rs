@@ -1,7 +1,7 @@
 //! The only part of the search for a variant that depends on the type of the union.
 //!
 //! A large API has hundreds of unions. The search sees each through a trait object and leaves the decoded values here,
-//! so it is compiled once. A copy for each union is a quarter of the machine code of Stripe's client.
+//! so it is compiled once. This saves about a quarter of the machine code of Stripe's client.
 
 use super::{UnionRule, Variants};
 use crate::json::Json;
@@ -17,7 +17,6 @@ pub(super) enum Rule {
     Several,
 }
 
-/// What the contract states about a union.
 #[derive(Clone, Copy)]
 pub(super) struct Outline {
     pub(super) rule: Rule,
@@ -39,7 +38,7 @@ pub(super) trait Union<'t> {
     fn clear(&self);
 }
 
-/// A union whose result can stand in for another value of its schema.
+/// Clones results for use as placeholders in trials. It is a separate trait because it requires `T: Clone`.
 pub(super) trait UnionWithStandIns<'t>: Union<'t> {
     fn copy_result(&self) -> Option<Box<dyn Any>>;
     fn keep_copy(&self, stand_in: &dyn Any) -> Option<()>;
@@ -64,7 +63,7 @@ impl<'v, T, V: ?Sized> Slots<'v, T, V> {
     }
 }
 
-/// As a function of its own, it has the only copy of the code that drops the earlier value.
+/// Not inlined, so that callers share the code that drops the previous value.
 #[inline(never)]
 fn fill<T>(slot: &Cell<Option<T>>, value: Option<T>) -> Option<()> {
     let is_filled = value.is_some();
@@ -120,7 +119,7 @@ impl<'t, T: Clone + 'static, V: Variants<'t, T> + ?Sized> UnionWithStandIns<'t> 
         self.keep_copy(&*stand_in).map(|()| stand_in)
     }
 
-    // Likewise the only copy of the code that clones a value.
+    // Not inlined, so that `copy_result` shares the code that clones a value.
     #[inline(never)]
     fn keep_copy(&self, stand_in: &dyn Any) -> Option<()> {
         fill(&self.result, stand_in.downcast_ref::<Option<T>>()?.clone())

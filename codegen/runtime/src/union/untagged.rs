@@ -100,7 +100,7 @@ impl<'t> Value<'t> {
         self.build(&choice, union)
     }
 
-    /// Replaces the stand-in that the union holds with the value of a choice. In a trial, the stand-in suffices.
+    /// Decodes the chosen variants to replace the placeholder result. A trial keeps the placeholder.
     #[inline(never)]
     fn settle(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
         self.count_choice(choice);

@@ -39,8 +39,8 @@ pub fn is_same(document: &Document, schemas: &[&Value], read: &Value, written: &
     }
 }
 
-/// Whether an encoding survives another round trip. Without its dropped properties, a value can match further variants
-/// of a union, and those may write the remaining ones in another order.
+/// Compares two encodings, ignoring the order of properties. After the first round trip drops a property, the value can
+/// match another variant of a union, which writes the remaining properties in a different order.
 pub(crate) fn differs_at_most_in_order(again: &[u8], written: &[u8]) -> bool {
     again == written || again.len() == written.len() && read::<Value>(again) == read::<Value>(written)
 }

@@ -1,8 +1,11 @@
 //! A provider is not deleted while a workspace may have objects of its API.
 
+use crate::clusters::kubeconfig;
 use crate::sdk::{SHOP, create_slice_without_path};
+use axum::Router;
+use axum::routing::{get, patch};
 use counterpart_hub::{Provisioner, connect};
-use counterpart_hub_tests::{PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
+use counterpart_hub_tests::{Backend, PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
 use http::{Method, StatusCode};
 use serde_json::{Value, json};
 
@@ -192,4 +195,43 @@ async fn installing_a_provider_again_does_not_bring_objects_back() {
         (is_moved && list["items"] == json!([])).then_some(())
     })
     .await;
+}
+
+/// kcp only gets into this state in a race, and the embedded control plane never does.
+#[tokio::test]
+async fn a_workspace_that_was_deleted_during_its_scheduling_is_changed_so_that_kcp_removes_it() {
+    let metadata = json!({
+        "name": "early",
+        "resourceVersion": "7",
+        "deletionTimestamp": "2026-01-01T00:00:00Z",
+        "finalizers": ["admin.kedge.faros.sh/cleanup"],
+    });
+    let provider = json!({
+        "apiVersion": "admin.kedge.faros.sh/v1alpha1",
+        "kind": "Provider",
+        "metadata": metadata,
+        "spec": { "displayName": "Early" },
+    });
+    let reminder = json!({ "metadata": { "annotations": { "admin.kedge.faros.sh/deletion-reminder": "7" } } });
+    for (spec, expected) in [(json!({}), Some(reminder.to_string())), (json!({ "cluster": "a" }), None)] {
+        let workspace =
+            json!({ "apiVersion": "tenancy.kcp.io/v1alpha1", "kind": "Workspace", "metadata": metadata, "spec": spec });
+        let list = json!({ "metadata": {}, "items": [workspace] });
+        let (sender, patches) = std::sync::mpsc::channel();
+        let record = move |body: String| {
+            sender.send(body).unwrap();
+            std::future::ready(workspace.to_string())
+        };
+        let routes = Router::new()
+            .route(WORKSPACES, get(list.to_string()))
+            .route(&format!("{WORKSPACES}/early"), patch(record))
+            .fallback(provider.to_string());
+        let plane = Backend::serve(routes).await;
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, kubeconfig(&json!({ "server": plane.url }), &json!({}))).unwrap();
+
+        let provisioner = Provisioner::new(connect(file.path()).await.unwrap(), None);
+        provisioner.reconcile(&serde_json::from_value(provider.clone()).unwrap()).await.unwrap();
+        assert_eq!(patches.try_recv().ok(), expected);
+    }
 }

@@ -8,14 +8,17 @@ use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
 use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use kube::ResourceExt;
-use kube::api::{DeleteParams, ListParams};
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
 use kube::runtime::controller::Action;
+use serde_json::json;
 use std::time::Instant;
 
 /// Allows the deletion of a provider whose API is in use, or whose Secret in the cluster of the pods cannot be deleted.
 const FORCE: &str = "admin.kedge.faros.sh/delete-with-tenants";
 /// The paths of workspaces, separated by commas, that do not hold up the deletion while they cannot be read.
 const SKIP: &str = "admin.kedge.faros.sh/skip-unreadable";
+/// An annotation of a workspace, which changes only to make kcp reconcile it.
+const REMINDER: &str = "admin.kedge.faros.sh/deletion-reminder";
 
 impl Provisioner {
     /// The workspace goes first, because the Secrets are useless without it. The object stays until everything is gone.
@@ -47,7 +50,18 @@ impl Provisioner {
             if_found(self.workspaces().delete(&provider.name_any(), &DeleteParams::default()).await)?;
         }
         self.report(provider, Err(Obstacle::waiting("the control plane is deleting the workspace"))).await?;
+        if workspace.metadata.deletion_timestamp.is_some() && workspace.spec.cluster.is_none() {
+            self.remind_of_deletion(workspace).await?;
+            return Ok(Action::requeue(RETRY));
+        }
         Ok(Action::requeue(PROGRESS))
+    }
+
+    /// When a logical cluster is gone, kcp 0.32 finds its workspace by `spec.cluster`. A workspace that was deleted
+    /// before it got that field therefore keeps its finalizer until its next change.
+    async fn remind_of_deletion(&self, workspace: &Workspace) -> Result<(), kube::Error> {
+        let patch = Patch::Merge(json!({ "metadata": { "annotations": { REMINDER: workspace.resource_version() } } }));
+        if_found(self.workspaces().patch(&workspace.name_any(), &PatchParams::default(), &patch).await).map(drop)
     }
 
     async fn require_unused(&self, provider: &Provider, workspace: &Workspace) -> Result<(), Obstacle> {

@@ -19,7 +19,7 @@ pub(crate) use self::clusters::PassThrough;
 pub(crate) use self::forward::{Destination, Forwarder};
 pub(crate) use self::front::{Front, Mount};
 pub(crate) use self::identity::Identity;
-pub(crate) use self::permit::{ACCESS_ENDED, Access, Permit, Renewal};
+pub(crate) use self::permit::{ACCESS_ENDED, Access, Lapse, Permit, Renewal};
 pub(crate) use self::shares::Shares;
 pub(crate) use self::tls::read_authorities;
 pub(crate) use self::transport::ForwardError;

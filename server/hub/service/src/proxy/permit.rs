@@ -12,7 +12,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout_at};
 
-/// The text for callers and for the log.
+/// The text for callers.
 pub(crate) const ACCESS_ENDED: &str = "the access of the caller has ended, or could not be confirmed";
 
 /// The result of a repeated check.
@@ -22,6 +22,14 @@ pub(crate) enum Access {
     Denied,
     /// The control plane gave no answer. This neither ends a permit nor extends it.
     Unknown,
+}
+
+/// The reason why a permit was not renewed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Lapse {
+    Denied,
+    /// The control plane gave no answer within the lifetime of the permit.
+    Unconfirmed,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -49,7 +57,12 @@ impl Permit {
 
     /// A permit for a caller whose access has just been confirmed. It ends with this one at the latest. The checks stop
     /// when its last clone is dropped.
-    pub(crate) fn and_renewed<F>(self, renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
+    pub(crate) fn and_renewed<F>(
+        self,
+        renewal: Renewal,
+        check: impl FnMut() -> F + Send + 'static,
+        log: impl FnOnce(Lapse) + Send + 'static,
+    ) -> Self
     where
         F: Future<Output = Access> + Send + 'static,
     {
@@ -58,7 +71,7 @@ impl Permit {
             tokio::select! {
                 () = sender.closed() => {}
                 () = self.ended() => {}
-                () = renew(renewal, check) => tracing::info!(reason = ACCESS_ENDED, "an open request is ended"),
+                lapse = renew(renewal, check) => log(lapse),
             }
         });
         Self(Some(receiver))
@@ -90,7 +103,7 @@ impl Permit {
 }
 
 /// Returns when access is denied, or has not been confirmed in time.
-async fn renew<F: Future<Output = Access>>(renewal: Renewal, mut check: impl FnMut() -> F) {
+async fn renew<F: Future<Output = Access>>(renewal: Renewal, mut check: impl FnMut() -> F) -> Lapse {
     let mut end = Instant::now() + renewal.lifetime;
     let mut pause = renewal.interval;
     while timeout_at(end, sleep(pause)).await.is_ok() {
@@ -98,9 +111,11 @@ async fn renew<F: Future<Output = Access>>(renewal: Renewal, mut check: impl FnM
         match timeout_at(end, check()).await {
             Ok(Access::Confirmed) => (end, pause) = (began + renewal.lifetime, renewal.interval),
             Ok(Access::Unknown) if Instant::now() < end => pause = renewal.retry,
-            Ok(Access::Denied | Access::Unknown) | Err(_) => return,
+            Ok(Access::Denied) => return Lapse::Denied,
+            Ok(Access::Unknown) | Err(_) => break,
         }
     }
+    Lapse::Unconfirmed
 }
 
 struct Guarded {
@@ -144,7 +159,7 @@ mod tests {
     async fn an_outage_is_no_denial() {
         let mut answers = [Access::Unknown, Access::Confirmed, Access::Denied, Access::Confirmed].into_iter();
         let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: Duration::from_hours(1) };
-        renew(renewal, || ready(answers.next().unwrap())).await;
+        assert_eq!(renew(renewal, || ready(answers.next().unwrap())).await, Lapse::Denied);
         assert_eq!(answers.len(), 1);
     }
 
@@ -160,10 +175,13 @@ mod tests {
     #[tokio::test]
     async fn an_outage_does_not_extend_access() {
         let renewal = Renewal { interval: INTERVAL, retry: INTERVAL, lifetime: 20 * INTERVAL };
-        let failing = Permit::UNLIMITED.and_renewed(renewal, || ready(Access::Unknown));
-        let silent = Permit::UNLIMITED.and_renewed(renewal, pending::<Access>);
+        let (sender, lapses) = std::sync::mpsc::channel();
+        let log = move |lapse| sender.send(lapse).unwrap();
+        let failing = Permit::UNLIMITED.and_renewed(renewal, || ready(Access::Unknown), log.clone());
+        let silent = Permit::UNLIMITED.and_renewed(renewal, pending::<Access>, log);
         for permit in [failing, silent] {
             assert_eq!(permit.limit(sleep(Duration::from_mins(1))).await, None);
+            assert_eq!(lapses.try_recv(), Ok(Lapse::Unconfirmed));
             assert!(axum::body::to_bytes(permit.guard(Body::from("late")), 4).await.is_err());
         }
     }

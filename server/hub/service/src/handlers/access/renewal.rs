@@ -3,7 +3,7 @@
 use super::page_token;
 use crate::catalogue::Listing;
 use crate::handlers::{Handlers, failure, loading, not_a_member, provider_not_found};
-use crate::proxy::{Access, Permit};
+use crate::proxy::{Access, Lapse, Permit};
 use crate::tenants::TenantName;
 use counterpart::server::{Call, Failure};
 use counterpart_hub_protocol::token::{Claims, Tenant};
@@ -21,14 +21,27 @@ pub(in crate::handlers) struct OpenRequest {
     pub(in crate::handlers) path: String,
 }
 
+impl OpenRequest {
+    fn log_lapse(&self, reason: Lapse) {
+        tracing::info!(
+            ?reason,
+            request_id = self.call.request_id(),
+            user = self.call.caller().subject(),
+            provider = self.provider.name,
+            workspace = self.tenant.as_ref().map(|tenant| format!("{}:{}", tenant.org, tenant.workspace)),
+            "an open request is ended"
+        );
+    }
+}
+
 impl Handlers {
     pub(in crate::handlers) fn permit(&self, request: OpenRequest) -> Permit {
-        let shared = Arc::new((self.clone(), request));
-        Permit::UNLIMITED.and_renewed(self.renewal, move || {
-            let shared = shared.clone();
+        let (handlers, request) = (self.clone(), Arc::new(request));
+        let logged = request.clone();
+        let check = move || {
+            let (handlers, request) = (handlers.clone(), request.clone());
             async move {
-                let (handlers, request) = &*shared;
-                match Box::pin(handlers.confirm(request)).await {
+                match Box::pin(handlers.confirm(&request)).await {
                     Ok(()) => Access::Confirmed,
                     Err(Failure::Problem(Problem::ControlPlaneUnavailable(_)) | Failure::Internal(_)) => {
                         Access::Unknown
@@ -36,7 +49,8 @@ impl Handlers {
                     Err(_) => Access::Denied,
                 }
             }
-        })
+        };
+        Permit::UNLIMITED.and_renewed(self.renewal, check, move |reason| logged.log_lapse(reason))
     }
 
     /// A provider that is not ready keeps its open requests. One that was created again under its name does not, and

@@ -11,7 +11,7 @@ mod shards;
 
 use self::request::{Route, credentials, is_watch, keep_known_fields};
 use self::shards::ShardList;
-use super::permit::{Access, Permit, Renewal};
+use super::permit::{Access, Lapse, Permit, Renewal};
 use super::shares::Shares;
 use super::transport::{ForwardError, Passage, Transport, tcp_connector};
 use super::{open_places, silence_timeout};
@@ -19,6 +19,7 @@ use crate::recent::Recent;
 use crate::settings::{Options, Settings};
 use axum::body::Body;
 use axum::response::IntoResponse;
+use counterpart::server::REQUEST_ID;
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use http::header::{AUTHORIZATION, CONTENT_TYPE, RETRY_AFTER};
 use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, Uri};
@@ -113,7 +114,7 @@ impl PassThrough {
         if request.method() == Method::GET {
             let (transport, target, authorization) = (transport.clone(), target.clone(), authorization.clone());
             let check = move || Box::pin(check_access(transport.clone(), target.clone(), authorization.clone()));
-            permit = permit.and_renewed(self.renewal, check);
+            permit = permit.and_renewed(self.renewal, check, lapse_logger(&request));
         }
         Ok(transport.pass(request, Passage { target, places, permit }, prepare).await?)
     }
@@ -212,6 +213,13 @@ async fn check_access(transport: Transport, target: Uri, authorization: HeaderVa
         // Other errors, such as 410 for an old version, come after the authorization.
         Ok(_) => Access::Confirmed,
     }
+}
+
+/// The line names no user, because only the control plane verifies the token.
+fn lapse_logger(request: &Request<Body>) -> impl FnOnce(Lapse) + use<> {
+    let request_id = request.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()).map(str::to_owned);
+    let path = request.uri().path().to_owned();
+    move |reason| tracing::info!(?reason, request_id, path, "an open request is ended")
 }
 
 fn unavailable(error: &kube::Error) -> Refusal {

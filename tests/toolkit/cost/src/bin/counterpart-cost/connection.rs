@@ -26,7 +26,15 @@ impl Connection {
 
     /// Sends a request and reads the response, which must have a `Content-Length`.
     pub(crate) fn send(&mut self, request: &[u8]) -> Outcome<Response> {
-        self.0.get_mut().write_all(request)?;
+        self.write(request)?;
+        self.read()
+    }
+
+    pub(crate) fn write(&mut self, request: &[u8]) -> Outcome {
+        Ok(self.0.get_mut().write_all(request)?)
+    }
+
+    fn read(&mut self) -> Outcome<Response> {
         let status = self.line()?.split(' ').nth(1).ok_or("the response has no status")?.parse()?;
         let (mut response, mut length) = (Response { status, ..Response::default() }, None);
         while let Some((name, value)) = self.line()?.split_once(':') {
@@ -44,10 +52,17 @@ impl Connection {
     /// Sends a request repeatedly. Fails unless each response has the status 200.
     pub(crate) fn repeat(&mut self, request: &[u8], times: u32) -> Outcome {
         for _ in 0..times {
-            let Response { status, body, .. } = self.send(request)?;
-            if status != 200 {
-                return Err(format!("the server responded with {status}: {body}").into());
-            }
+            self.write(request)?;
+            self.read_success()?;
+        }
+        Ok(())
+    }
+
+    /// Reads a response, and fails unless it has the status 200.
+    pub(crate) fn read_success(&mut self) -> Outcome {
+        let Response { status, body, .. } = self.read()?;
+        if status != 200 {
+            return Err(format!("the server responded with {status}: {body}").into());
         }
         Ok(())
     }

@@ -1,7 +1,9 @@
 //! Measures the CPU time and the latency of servers, without callgrind.
 //!
-//! The servers take turns, so that other load on the machine affects all of them.
+//! The servers take turns, so that other load on the machine affects all of them. They are also restarted, because two
+//! processes of the same program can differ by several percent for as long as they run.
 
+use std::collections::VecDeque;
 use std::process::{Child, Command, Stdio};
 use std::time::Instant;
 
@@ -11,44 +13,74 @@ use crate::Arguments;
 use crate::connection::Connection;
 use crate::server::{Load, Program, Remote};
 
+/// The rounds between two restarts.
+const ROUNDS: usize = 7;
+
+#[derive(Clone, Copy)]
+struct Case {
+    name: &'static str,
+    load: Load,
+    /// With one connection, the server sleeps before each request. Ten, the default of wrk, keep it busy.
+    connections: u32,
+}
+
+const CASES: [Case; 4] = [
+    Case { name: "time-small-1", load: Load::Small, connections: 1 },
+    Case { name: "time-small-10", load: Load::Small, connections: 10 },
+    Case { name: "time-large-1", load: Load::Large, connections: 1 },
+    Case { name: "time-large-10", load: Load::Large, connections: 10 },
+];
+
 pub(crate) fn compare(arguments: &Arguments) -> Outcome {
-    let mut cases = vec![("time-small", Load::Small), ("time-large", Load::Large)];
-    cases.retain(|(name, _)| arguments.selection.contains(name));
+    let cases: Vec<Case> = CASES.into_iter().filter(|case| arguments.selection.contains(case.name)).collect();
     if cases.is_empty() {
         return Ok(());
     }
     println!(
-        "\nOne request at a time over loopback, in microseconds; CPU time includes the kernel, and is the median of the rounds"
+        "\n1 or 10 connections over loopback, in microseconds; CPU time includes the kernel, and is the median of the rounds"
     );
     println!("{:<14}{:<18}{:>10}{:>16}{:>10}{:>10}", "", "", "CPU time", "ours / this", "median", "99 %");
-    let rounds = if arguments.quick { 3 } else { 21 };
-    for (name, load) in cases {
-        let mut servers = start_servers(arguments)?;
-        for server in &mut servers {
-            server.connection.repeat(&load.request(), load.repetitions())?;
+    // Ours is the first.
+    let mut programs = Program::in_rust(arguments)?;
+    programs.extend(arguments.ogen.clone().map(|path| Program::external("ogen", path)));
+    let starts = if arguments.quick { 1 } else { 25 };
+    for case in cases {
+        let mut results: Vec<Samples> = programs.iter().map(|_| Samples::default()).collect();
+        for _ in 0..starts {
+            take_turns(&programs, case, &mut results)?;
         }
-        for _ in 0..rounds {
-            servers.iter_mut().try_for_each(|server| server.round(load))?;
+        let ours = results.first().ok_or("there is no server")?;
+        for (program, samples) in programs.iter().zip(&results) {
+            samples.print(case.name, program.name, ours);
         }
-        let ours = servers.first().ok_or("there is no server")?;
-        servers.iter().for_each(|server| server.print(name, ours));
     }
     Ok(())
 }
 
-/// Ours is the first.
-fn start_servers(arguments: &Arguments) -> Outcome<Vec<Timed>> {
-    let mut programs = Program::in_rust(arguments)?;
-    programs.extend(arguments.ogen.clone().map(|path| Program::external("ogen", path)));
-    programs.iter().map(Timed::start).collect()
+/// Starts all programs, warms them up, and adds their rounds to `results`.
+fn take_turns(programs: &[Program], case: Case, results: &mut [Samples]) -> Outcome {
+    let mut servers = programs.iter().map(|program| Timed::start(program, case)).collect::<Outcome<Vec<_>>>()?;
+    for server in &mut servers {
+        server.round(case.load, &mut Samples::default())?;
+    }
+    for _ in 0..ROUNDS {
+        for (server, samples) in servers.iter_mut().zip(&mut *results) {
+            server.round(case.load, samples)?;
+        }
+    }
+    Ok(())
 }
 
-/// A server process and its results.
+/// A server process.
 struct Timed {
-    name: &'static str,
     process: Child,
     remote: Remote,
-    connection: Connection,
+    connections: Vec<Connection>,
+}
+
+/// The results of all processes of one program.
+#[derive(Default)]
+struct Samples {
     /// The average of each round.
     cpu_times: Vec<f64>,
     latencies: Vec<f64>,
@@ -56,40 +88,56 @@ struct Timed {
 }
 
 impl Timed {
-    fn start(program: &Program) -> Outcome<Self> {
-        let (name, mut command) = (program.name, Command::new(&program.path));
+    fn start(program: &Program, case: Case) -> Outcome<Self> {
+        let mut command = Command::new(&program.path);
         // The server in Go gets one thread, as the others have.
         command.args(&program.arguments).env("GOMAXPROCS", "1");
         let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let (input, output) = process.stdin.take().zip(process.stdout.take()).ok_or("the server has no pipes")?;
         let remote = Remote::new(input, output)?;
-        let connection = Connection::open(remote.address)?;
-        Ok(Self { name, process, remote, connection, cpu_times: Vec::new(), latencies: Vec::new(), allocations: None })
+        let connections = (0..case.connections).map(|_| Connection::open(remote.address)).collect::<Outcome<_>>()?;
+        Ok(Self { process, remote, connections })
     }
 
-    fn round(&mut self, load: Load) -> Outcome {
-        let (request, times) = (load.request(), load.repetitions() * 3);
+    fn round(&mut self, load: Load, samples: &mut Samples) -> Outcome {
+        let (request, times) = (load.request(), load.repetitions());
         let before = self.remote.checkpoint()?;
-        for _ in 0..times {
-            let sent = Instant::now();
-            self.connection.repeat(&request, 1)?;
-            self.latencies.push(sent.elapsed().as_secs_f64() * 1e6);
-        }
+        self.send(&request, times, &mut samples.latencies)?;
         let after = self.remote.checkpoint()?;
         let average = |after: f64, before: f64| (after - before) / f64::from(times);
-        self.cpu_times.push(average(after.microseconds, before.microseconds));
-        self.allocations = after.allocations.zip(before.allocations).map(|(after, before)| average(after, before));
+        samples.cpu_times.push(average(after.microseconds, before.microseconds));
+        samples.allocations = after.allocations.zip(before.allocations).map(|(after, before)| average(after, before));
         Ok(())
     }
 
-    fn print(&self, case: &str, ours: &Self) {
+    /// Each connection gets its next request as soon as its response is read.
+    fn send(&mut self, request: &[u8], mut remaining: u32, latencies: &mut Vec<f64>) -> Outcome {
+        let mut turns: VecDeque<_> = self.connections.iter_mut().map(|connection| (connection, None)).collect();
+        while let Some((connection, sent)) = turns.pop_front() {
+            if let Some(sent) = sent {
+                connection.read_success()?;
+                latencies.push(Instant::elapsed(&sent).as_secs_f64() * 1e6);
+            }
+            if remaining > 0 {
+                remaining -= 1;
+                let now = Instant::now();
+                connection.write(request)?;
+                turns.push_back((connection, Some(now)));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Samples {
+    fn print(&self, case: &str, name: &str, ours: &Self) {
         let cpu_time = percentile(&self.cpu_times, 50);
         let (median, slow) = (percentile(&self.latencies, 50), percentile(&self.latencies, 99));
         let allocations = self.allocations.map(|count| format!("  {count:.0} allocations")).unwrap_or_default();
         // Each round is compared with ours of the same turn, when the machine had nearly the same load.
         let ratios: Vec<f64> = ours.cpu_times.iter().zip(&self.cpu_times).map(|(ours, own)| ours / own).collect();
         let ratio = percentile(&ratios, 50);
-        println!("{case:<14}{:<18}{cpu_time:>10.1}{ratio:>16.2}{median:>10.0}{slow:>10.0}{allocations}", self.name);
+        println!("{case:<14}{name:<18}{cpu_time:>10.1}{ratio:>16.3}{median:>10.0}{slow:>10.0}{allocations}");
     }
 }
 

@@ -21,6 +21,8 @@ impl HeaderLimit {
     const BYTES: u32 = 64 << 10;
     /// The shortest field, `a:` and a line break, has four bytes.
     const MOST_FIELDS: usize = Self::BYTES as usize / 4;
+    /// Every request pays for the margin too: 100 fields cost a small one about 2 % of its CPU time.
+    const FIELD_MARGIN: usize = 10;
 
     pub(super) fn accepted(limits: &ConnectionLimits) -> Self {
         Self { bytes: Self::BYTES, fields: limits.header_fields.min(Self::MOST_FIELDS) }
@@ -28,7 +30,8 @@ impl HeaderLimit {
 
     /// hyper's own 431 has no body. It has to read a header section for that to get the response of the contract.
     pub(super) fn with_margin(self) -> Self {
-        let fields = if self.fields <= Self::FIELDS_ON_STACK { Self::FIELDS_ON_STACK } else { self.fields + 100 };
+        let fields =
+            if self.fields <= Self::FIELDS_ON_STACK { Self::FIELDS_ON_STACK } else { self.fields + Self::FIELD_MARGIN };
         Self { bytes: 2 * self.bytes, fields }
     }
 }

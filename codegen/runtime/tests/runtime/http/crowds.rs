@@ -281,7 +281,8 @@ async fn the_number_of_header_fields_is_a_setting() {
         (20, 21, "the header section is too large"),
         (100, 100, " 200 OK"),
         (100, 101, "HTTP/1.1 431 "),
-        (101, 201, "the header section is too large"),
+        (101, 111, "the header section is too large"),
+        (101, 112, "HTTP/1.1 431 "),
         (usize::MAX, 1000, " 200 OK"),
     ] {
         let mut limits = ConnectionLimits::default();

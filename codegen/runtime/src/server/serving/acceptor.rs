@@ -5,6 +5,7 @@ use super::connection::Connection;
 use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
 use super::reply::{Reply, Unreported};
+use super::ticker::Ticker;
 use crate::server::budget::Budget;
 use axum::body::Body;
 use axum::extract::ConnectInfo;
@@ -70,6 +71,7 @@ pub(super) async fn accept_until<R, F>(
             let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
             Box::pin(respond(request, peer))
         }),
+        ticker: Ticker::start(),
         is_leaving: AtomicBool::new(false),
     });
     // Everything that a shutdown waits for holds a receiver.
@@ -112,6 +114,7 @@ pub(super) struct Shared {
     pub(super) budget: Arc<Budget>,
     /// It takes a lock, so each connection has its own copy for ordinary requests.
     pub(super) respond: Box<Respond>,
+    pub(super) ticker: Ticker,
     is_leaving: AtomicBool,
 }
 

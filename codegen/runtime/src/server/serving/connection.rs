@@ -31,7 +31,7 @@ use std::sync::atomic::Ordering::{Acquire, Relaxed, Release};
 use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::sync::oneshot;
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 
 /// Concurrent requests on a connection with HTTP/2.
 const MAX_STREAMS: u32 = 200;
@@ -229,7 +229,7 @@ impl Connection {
                 return Ending::Orderly;
             }
             let interval = timeout.min(patience.further).min(send_timeout) / LOOKS;
-            sleep(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL)).await;
+            self.server.ticker.pause(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL)).await;
         }
     }
 }

@@ -19,6 +19,7 @@ mod signals;
 mod site;
 mod socket;
 mod standstill;
+mod ticker;
 mod viewer;
 mod work;
 

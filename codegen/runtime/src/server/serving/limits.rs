@@ -4,7 +4,8 @@ use std::time::Duration;
 
 /// How many connections a server accepts, how much it buffers for them, and how long it waits for them.
 ///
-/// The server looks at its connections at intervals, so one may outlast a timeout by up to a quarter.
+/// The server looks at its connections at intervals, so one may outlast a timeout by up to a quarter. On a
+/// multi-threaded runtime, it starts a thread named `serve-ticker` for that.
 ///
 /// ```
 /// let mut limits = counterpart::server::ConnectionLimits::default();
@@ -29,7 +30,7 @@ pub struct ConnectionLimits {
     /// The header fields of a request in HTTP/1, beyond which it gets the status 431. Default: 400; at most 16,384.
     ///
     /// Every request pays about 10 instructions for each allowed field, unless the limit is at most 100, that of
-    /// `axum::serve`. A small request then takes an eighth fewer instructions, and one with over 100 fields gets a 431
+    /// `axum::serve`. A small request then takes a ninth fewer instructions, and one with over 100 fields gets a 431
     /// without a body.
     pub header_fields: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.

@@ -48,7 +48,7 @@ pub(super) struct Socket {
     stall: Option<Pin<Box<Sleep>>>,
     linger: Option<Pin<Box<Sleep>>>,
     resets_on_close: bool,
-    /// Room for a [`SHORT_WRITE`]. Its content is not used again.
+    /// Scratch buffer for short writes.
     joined: Vec<u8>,
 }
 

@@ -1,41 +1,53 @@
-//! Wakes the watches of all connections, without a timer of tokio.
+//! Lets the watches of a few connections pause without a timer of tokio.
 //!
-//! While any such timer is pending, a worker reads the clock and sets a timer in the kernel each time it goes to sleep.
-//! On a server that is idle between requests, that is 4 % of the CPU time for a small one.
+//! While any timer is pending, a worker reads the clock and sets a timer in the kernel each time it goes to sleep. That
+//! is 4 % of the CPU time of a small request on a quiet server. Nothing is saved if the program has other timers, as
+//! it does with HTTP/2 or most database pools.
 
 use std::sync::{Arc, Weak};
 use std::thread;
 use std::time::Duration;
 use tokio::runtime::{Handle, RuntimeFlavor};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, Semaphore};
 
 const TICK: Duration = Duration::from_secs(1);
+/// A tick wakes all of its waiters at once, and new connections queue behind them. Further pauses therefore use timers.
+const MOST_WAITERS: usize = 64;
 
 pub(super) struct Ticker {
     /// `None` if there is no thread, so that all pauses use timers.
     ticks: Option<Arc<Notify>>,
+    waiters: Semaphore,
 }
 
 impl Ticker {
     /// The thread ends at the first tick after the ticker is dropped.
     pub(super) fn start() -> Self {
-        // Tests can pause and advance the clock of such a runtime, which a thread would not notice.
+        // Tests can pause and advance the clock of a current-thread runtime, which a thread would not notice.
         if Handle::current().runtime_flavor() == RuntimeFlavor::CurrentThread {
-            return Self { ticks: None };
+            return Self::new(None);
         }
         let ticks = Arc::new(Notify::new());
         let weak = Arc::downgrade(&ticks);
         let started = thread::Builder::new().name("serve-ticker".to_owned()).spawn(move || tick(&weak));
-        Self { ticks: started.is_ok().then_some(ticks) }
+        Self::new(started.is_ok().then_some(ticks))
+    }
+
+    fn new(ticks: Option<Arc<Notify>>) -> Self {
+        Self { ticks, waiters: Semaphore::new(MOST_WAITERS) }
     }
 
     /// Waits for at most this long. With ticks, the time is rounded down, and the first one may come at once.
     pub(super) async fn pause(&self, longest: Duration) {
-        let Some(ticks) = self.ticks.as_ref().filter(|_| longest >= TICK) else {
-            return tokio::time::sleep(longest).await;
-        };
-        for _ in 0..longest.as_millis() / TICK.as_millis() {
-            ticks.notified().await;
+        if let Some(ticks) = &self.ticks
+            && longest >= TICK
+            && let Ok(_place) = self.waiters.try_acquire()
+        {
+            for _ in 0..longest.as_millis() / TICK.as_millis() {
+                ticks.notified().await;
+            }
+        } else {
+            tokio::time::sleep(longest).await;
         }
     }
 }
@@ -51,14 +63,30 @@ fn tick(ticks: &Weak<Notify>) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::task::{Context, Waker};
 
-    #[test]
-    fn a_long_pause_needs_no_timer() {
-        // A timer would panic in this runtime.
-        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).build().unwrap();
-        let began = std::time::Instant::now();
-        runtime.block_on(async { Ticker::start().pause(2 * TICK).await });
-        assert!(began.elapsed() >= 2 * TICK);
+    #[tokio::test(flavor = "multi_thread")]
+    async fn the_thread_keeps_ticking() {
+        let ticks = Ticker::start().ticks.unwrap();
+        for _ in 0..2 {
+            tokio::time::timeout(Duration::from_mins(2), ticks.notified()).await.unwrap();
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn ticks_end_a_limited_number_of_pauses_and_timers_the_others() {
+        let ticks = Arc::new(Notify::new());
+        let ticker = Ticker::new(Some(ticks.clone()));
+        let lengths = [TICK / 2].into_iter().chain([TICK * 5 / 2; MOST_WAITERS + 1]);
+        let mut pauses: Vec<_> = lengths.map(|length| Box::pin(ticker.pause(length))).collect();
+        for expected in [MOST_WAITERS + 2, MOST_WAITERS + 2, 2] {
+            pauses.retain_mut(|pause| pause.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+            assert_eq!(pauses.len(), expected);
+            ticks.notify_waiters();
+        }
+        for pause in pauses {
+            tokio::time::timeout(3 * TICK, pause).await.unwrap();
+        }
     }
 
     #[tokio::test(start_paused = true)]

@@ -276,13 +276,14 @@ async fn refusals_are_those_of_the_contract() {
 
 #[tokio::test]
 async fn the_number_of_header_fields_is_a_setting() {
+    const WITHOUT_BODY: &str = "HTTP/1.1 431 ";
     for (limit, sent, expected) in [
         (20, 20, " 200 OK"),
         (20, 21, "the header section is too large"),
         (100, 100, " 200 OK"),
-        (100, 101, "HTTP/1.1 431 "),
+        (100, 101, WITHOUT_BODY),
         (101, 111, "the header section is too large"),
-        (101, 112, "HTTP/1.1 431 "),
+        (101, 112, WITHOUT_BODY),
         (usize::MAX, 1000, " 200 OK"),
     ] {
         let mut limits = ConnectionLimits::default();
@@ -293,5 +294,6 @@ async fn the_number_of_header_fields_is_a_setting() {
         let request = format!("GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n{further}\r\n");
         let response = rest(running.send(&request).await).await;
         assert!(response.contains(expected), "{sent} of {limit}: {response}");
+        assert_eq!(response.ends_with("\r\n\r\n"), expected == WITHOUT_BODY, "{sent} of {limit}: {response}");
     }
 }

@@ -20,14 +20,15 @@ const ROUNDS: usize = 7;
 struct Case {
     name: &'static str,
     load: Load,
-    /// With one connection, the server sleeps before each request. Ten, the default of wrk, keep it busy.
+    /// With one connection, the server sleeps before each request. Ten is the default of wrk; their responses
+    /// are read in turn, so the latencies include some waiting in the client.
     connections: u32,
 }
 
 const CASES: [Case; 4] = [
-    Case { name: "time-small-1", load: Load::Small, connections: 1 },
+    Case { name: "time-small-01", load: Load::Small, connections: 1 },
     Case { name: "time-small-10", load: Load::Small, connections: 10 },
-    Case { name: "time-large-1", load: Load::Large, connections: 1 },
+    Case { name: "time-large-01", load: Load::Large, connections: 1 },
     Case { name: "time-large-10", load: Load::Large, connections: 10 },
 ];
 

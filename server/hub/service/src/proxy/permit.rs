@@ -28,7 +28,7 @@ pub(crate) enum Access {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Lapse {
     Denied,
-    /// The control plane gave no answer within the lifetime of the permit.
+    /// The control plane did not confirm access within the lifetime of the permit.
     Unconfirmed,
 }
 

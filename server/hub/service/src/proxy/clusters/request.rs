@@ -81,7 +81,8 @@ pub(super) fn credentials(headers: &HeaderMap) -> Result<HeaderValue, Refusal> {
         return Err(Refusal::new(StatusCode::FORBIDDEN, "the hub does not pass on impersonation"));
     }
     let value = token(headers).and_then(|token| HeaderValue::try_from(format!("Bearer {token}")).ok());
-    let message = "the request has no bearer token; kubectl only sends one to an `https://` address";
+    let message = "the request has no bearer token; kubectl only sends one to an `https://` address, or as the \
+                   password in an `http://` address";
     let mut value = value.ok_or(Refusal::new(StatusCode::UNAUTHORIZED, message))?;
     value.set_sensitive(true);
     Ok(value)

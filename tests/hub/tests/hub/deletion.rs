@@ -3,7 +3,7 @@
 use crate::clusters::kubeconfig;
 use crate::sdk::{SHOP, create_slice_without_path};
 use axum::Router;
-use axum::routing::{get, patch};
+use axum::routing::{any, get};
 use counterpart_hub::{Provisioner, connect};
 use counterpart_hub_tests::{Backend, PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
 use http::{Method, StatusCode};
@@ -13,6 +13,7 @@ const EXPORT: &str = "greeter.example.com";
 const PATH: &str = "root:kedge:providers:greeter";
 const ORGANIZATION: &str = "root:kedge:tenants:acme";
 const TENANT: &str = "root:kedge:tenants:acme:shop";
+const PAST: &str = "2026-01-01T00:00:00Z";
 
 /// A tenant, and a provider whose slice does not show its tenants. Also returns the address of the slice.
 async fn stage() -> (World, ProviderAccess, String) {
@@ -197,41 +198,54 @@ async fn installing_a_provider_again_does_not_bring_objects_back() {
     .await;
 }
 
-/// kcp only gets into this state in a race, and the embedded control plane never does.
-#[tokio::test]
-async fn a_workspace_that_was_deleted_during_its_scheduling_is_changed_so_that_kcp_removes_it() {
-    let metadata = json!({
-        "name": "early",
-        "resourceVersion": "7",
-        "deletionTimestamp": "2026-01-01T00:00:00Z",
-        "finalizers": ["admin.kedge.faros.sh/cleanup"],
-    });
+/// Reconciles a deleted provider once, and returns the request for its workspace. The control plane is a mock, because
+/// kcp only has unscheduled workspaces for a moment, and the embedded one never does.
+async fn request_for_workspace(deletion_timestamp: Option<&str>, cluster: Option<&str>) -> Option<(Method, Value)> {
     let provider = json!({
         "apiVersion": "admin.kedge.faros.sh/v1alpha1",
         "kind": "Provider",
-        "metadata": metadata,
+        "metadata": { "name": "early", "deletionTimestamp": PAST, "finalizers": ["admin.kedge.faros.sh/cleanup"] },
         "spec": { "displayName": "Early" },
     });
-    let reminder = json!({ "metadata": { "annotations": { "admin.kedge.faros.sh/deletion-reminder": "7" } } });
-    for (spec, expected) in [(json!({}), Some(reminder.to_string())), (json!({ "cluster": "a" }), None)] {
-        let workspace =
-            json!({ "apiVersion": "tenancy.kcp.io/v1alpha1", "kind": "Workspace", "metadata": metadata, "spec": spec });
-        let list = json!({ "metadata": {}, "items": [workspace] });
-        let (sender, patches) = std::sync::mpsc::channel();
-        let record = move |body: String| {
-            sender.send(body).unwrap();
-            std::future::ready(workspace.to_string())
+    let workspace = json!({
+        "apiVersion": "tenancy.kcp.io/v1alpha1",
+        "kind": "Workspace",
+        "metadata": { "name": "early", "resourceVersion": "7", "deletionTimestamp": deletion_timestamp },
+        "spec": { "cluster": cluster },
+    });
+    let list = json!({ "metadata": {}, "items": [workspace] });
+    let (sender, requests) = std::sync::mpsc::channel();
+    let record = move |method: Method, body: String| {
+        // kcp has changed the workspace since the list.
+        let response = match method {
+            Method::DELETE => (StatusCode::CONFLICT, json!({ "status": "Failure", "code": 409 }).to_string()),
+            _ => (StatusCode::OK, workspace.to_string()),
         };
-        let routes = Router::new()
-            .route(WORKSPACES, get(list.to_string()))
-            .route(&format!("{WORKSPACES}/early"), patch(record))
-            .fallback(provider.to_string());
-        let plane = Backend::serve(routes).await;
-        let file = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(&file, kubeconfig(&json!({ "server": plane.url }), &json!({}))).unwrap();
+        sender.send((method, serde_json::from_str::<Value>(&body).unwrap())).unwrap();
+        std::future::ready(response)
+    };
+    let routes = Router::new()
+        .route(WORKSPACES, get(list.to_string()))
+        .route(&format!("{WORKSPACES}/early"), any(record))
+        .fallback(provider.to_string());
+    let plane = Backend::serve(routes).await;
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, kubeconfig(&json!({ "server": plane.url }), &json!({}))).unwrap();
 
-        let provisioner = Provisioner::new(connect(file.path()).await.unwrap(), None);
-        provisioner.reconcile(&serde_json::from_value(provider.clone()).unwrap()).await.unwrap();
-        assert_eq!(patches.try_recv().ok(), expected);
-    }
+    let provisioner = Provisioner::new(connect(file.path()).await.unwrap(), None);
+    provisioner.reconcile(&serde_json::from_value(provider).unwrap()).await.unwrap();
+    requests.try_recv().ok()
+}
+
+#[tokio::test]
+async fn an_unscheduled_workspace_is_only_deleted_if_it_is_unchanged() {
+    let options = json!({ "preconditions": { "resourceVersion": "7" } });
+    assert_eq!(request_for_workspace(None, None).await, Some((Method::DELETE, options)));
+}
+
+#[tokio::test]
+async fn kcp_is_reminded_of_a_deleted_workspace_only_if_it_is_unscheduled() {
+    let reminder = json!({ "metadata": { "annotations": { "admin.kedge.faros.sh/deletion-reminder": "7" } } });
+    assert_eq!(request_for_workspace(Some(PAST), None).await, Some((Method::PATCH, reminder)));
+    assert_eq!(request_for_workspace(Some(PAST), Some("a")).await, None);
 }

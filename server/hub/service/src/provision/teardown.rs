@@ -8,7 +8,7 @@ use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
 use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use kube::ResourceExt;
-use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams, Preconditions};
 use kube::runtime::controller::Action;
 use serde_json::json;
 use std::time::Instant;
@@ -47,7 +47,10 @@ impl Provisioner {
                 // The search grows with the platform, and must not keep the control plane busy.
                 return Ok(Action::requeue(RETRY.max(started.elapsed() * 10)));
             }
-            if_found(self.workspaces().delete(&provider.name_any(), &DeleteParams::default()).await)?;
+            match if_found(self.workspaces().delete(&provider.name_any(), &deletion_of(workspace)).await) {
+                Err(kube::Error::Api(status)) if status.code == 409 => return Ok(Action::requeue(PROGRESS)),
+                result => result?,
+            };
         }
         self.report(provider, Err(Obstacle::waiting("the control plane is deleting the workspace"))).await?;
         if workspace.metadata.deletion_timestamp.is_some() && workspace.spec.cluster.is_none() {
@@ -100,6 +103,13 @@ impl Provisioner {
             result => result.map_err(|obstacle| obstacle.with_advice(&how_to_force())),
         }
     }
+}
+
+/// kcp adds its finalizer while it schedules a workspace. A deletion that began just before would ignore the finalizer,
+/// and leave the logical cluster behind, so it has to fail if the workspace changes.
+fn deletion_of(workspace: &Workspace) -> DeleteParams {
+    let unchanged = Preconditions { uid: None, resource_version: workspace.resource_version() };
+    DeleteParams { preconditions: workspace.spec.cluster.is_none().then_some(unchanged), ..DeleteParams::default() }
 }
 
 fn is_forced(provider: &Provider) -> bool {

@@ -31,20 +31,28 @@ impl Account {
     }
 
     /// Returns status and body. Like `kubectl`, it repeats a request after 429, which kcp sends for the first list of a
-    /// new kind while it fills its cache.
+    /// new kind while it fills its cache. It also repeats a `GET` whose connection breaks, as when kcp deactivates the
+    /// workspace during the request.
     pub async fn request(&self, method: Method, path: &str, body: Option<&Value>) -> (u16, Value) {
-        let attempt = async || Some(self.send(method.clone(), path, body).await).filter(|(status, _)| *status != 429);
+        let attempt = async || match self.send(method.clone(), path, body).await {
+            Ok((429, _)) => None,
+            Err(error) if method == Method::GET => {
+                eprintln!("GET {path}: {error}");
+                None
+            }
+            response => Some(response.unwrap()),
+        };
         eventually("the control plane takes the request", attempt).await
     }
 
-    async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> (u16, Value) {
+    async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> Result<(u16, Value), kube::Error> {
         let media_type = if method == Method::PATCH { "application/merge-patch+json" } else { "application/json" };
         let request = Request::builder().method(method).uri(path).header("content-type", media_type);
         let body = body.map_or_else(Body::empty, |body| Body::from(body.to_string().into_bytes()));
-        let response = self.client.send(request.body(body).unwrap()).await.unwrap();
+        let response = self.client.send(request.body(body).unwrap()).await?;
         let status = response.status().as_u16();
-        let bytes = response.into_body().collect().await.unwrap().to_bytes();
-        (status, serde_json::from_slice(&bytes).unwrap_or(Value::Null))
+        let bytes = response.into_body().collect().await?.to_bytes();
+        Ok((status, serde_json::from_slice(&bytes).unwrap_or(Value::Null)))
     }
 
     pub async fn get(&self, path: &str) -> Option<Value> {

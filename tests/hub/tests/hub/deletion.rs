@@ -7,6 +7,7 @@ use axum::routing::{any, get};
 use counterpart_hub::{Provisioner, connect};
 use counterpart_hub_tests::{Backend, PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
 use http::{Method, StatusCode};
+use kube::runtime::controller::Action;
 use serde_json::{Value, json};
 
 const EXPORT: &str = "greeter.example.com";
@@ -233,7 +234,8 @@ async fn request_for_workspace(deletion_timestamp: Option<&str>, cluster: Option
     std::fs::write(&file, kubeconfig(&json!({ "server": plane.url }), &json!({}))).unwrap();
 
     let provisioner = Provisioner::new(connect(file.path()).await.unwrap(), None);
-    provisioner.reconcile(&serde_json::from_value(provider).unwrap()).await.unwrap();
+    let action = provisioner.reconcile(&serde_json::from_value(provider).unwrap()).await.unwrap();
+    assert_ne!(action, Action::await_change(), "no watch reports the changes of a workspace");
     requests.try_recv().ok()
 }
 

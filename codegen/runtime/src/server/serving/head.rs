@@ -21,7 +21,7 @@ impl HeaderLimit {
     const BYTES: u32 = 64 << 10;
     /// The shortest field, `a:` and a line break, has four bytes.
     const MOST_FIELDS: usize = Self::BYTES as usize / 4;
-    /// Every request pays for the margin too. One of 100 would add 1 to 2 % to the CPU time of a small request.
+    /// Every request pays for the margin too. A margin of 100 would add 1 to 2 % to the CPU time of a small request.
     const FIELD_MARGIN: usize = 10;
 
     pub(super) fn accepted(limits: &ConnectionLimits) -> Self {

@@ -87,6 +87,7 @@ mod tests {
         for pause in pauses {
             tokio::time::timeout(3 * TICK, pause).await.unwrap();
         }
+        assert_eq!(ticker.waiters.available_permits(), MOST_WAITERS);
     }
 
     #[tokio::test(start_paused = true)]

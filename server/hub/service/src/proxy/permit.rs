@@ -20,7 +20,7 @@ pub(crate) const ACCESS_ENDED: &str = "the access of the caller has ended, or co
 pub(crate) enum Access {
     Confirmed,
     Denied,
-    /// The control plane gave no answer. This neither ends a permit nor extends it.
+    /// The control plane made no decision. This neither ends a permit nor extends it.
     Unknown,
 }
 

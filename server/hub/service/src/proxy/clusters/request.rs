@@ -82,7 +82,7 @@ pub(super) fn credentials(headers: &HeaderMap) -> Result<HeaderValue, Refusal> {
     }
     let value = token(headers).and_then(|token| HeaderValue::try_from(format!("Bearer {token}")).ok());
     let message = "the request has no bearer token; kubectl only sends one to an `https://` address, or as the \
-                   password in an `http://` address";
+                   password in an `http://` address, for local development";
     let mut value = value.ok_or(Refusal::new(StatusCode::UNAUTHORIZED, message))?;
     value.set_sensitive(true);
     Ok(value)

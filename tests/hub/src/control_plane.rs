@@ -75,7 +75,12 @@ impl Account {
 
     /// Creates an object in a list, or leaves the present one.
     pub async fn create(&self, list: &str, object: &Value) {
-        let (status, body) = self.request(Method::POST, list, Some(object)).await;
+        // kcp refuses a binding until its cache has the export.
+        let is_early =
+            |body: &Value| body["message"].as_str().is_some_and(|text| text.contains("no permission to bind"));
+        let attempt =
+            async || Some(self.request(Method::POST, list, Some(object)).await).filter(|(_, body)| !is_early(body));
+        let (status, body) = eventually("the export can be bound", attempt).await;
         assert!(matches!(status, 201 | 409), "POST {list}: {status} {body}");
     }
 

@@ -30,7 +30,7 @@ pub struct ConnectionLimits {
     /// The header fields of a request in HTTP/1, beyond which it gets the status 431. Default: 400; at most 16,384.
     ///
     /// Every request pays about 10 instructions for each allowed field, unless the limit is at most 100, that of
-    /// `axum::serve`. A small request then takes a ninth fewer instructions, and one with over 100 fields gets a 431
+    /// `axum::serve`. A small request then takes 12 % fewer instructions, and one with over 100 fields gets a 431
     /// without a body.
     pub header_fields: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
